@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""For roles: what a thing that a user called by its former name is called now."""
+"""A filter for roles that translates a former name to the current name."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Make Aurora's own calls to whichever scheduler leads, with the machine's login where one is asked for."""
+"""Call Aurora's API on the leading scheduler, with the machine's login if the scheduler requires it."""
 
 from __future__ import annotations
 
@@ -13,31 +13,31 @@ from collections.abc import Callable
 from ansible_collections.aurora.cluster.plugins.module_utils._aurora_api import wire
 from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import Refused, fetch, fetch_json
 
-TIMEOUT = 30  # seconds for an answer; a job of thousands of tasks takes some
+TIMEOUT = 30  # seconds to wait for a reply; a job with thousands of tasks is slow
 PAUSE = 1
 
 
 class Declined(Exception):
-    """The scheduler that leads does not do what it was asked for; the message is its own."""
+    """The leading scheduler rejected the call; the message is the scheduler's own."""
 
 
 class Absent(Exception):
-    """This one has not taken the call: it does not lead, or nobody listens there."""
+    """The scheduler did not accept the call: it is not the leader, or nothing listens on its port."""
 
 
 def words(answer: dict) -> str:
-    """Return what a scheduler says besides the result."""
+    """Return the messages in a scheduler's reply."""
     return "; ".join(filter(None, (detail.get("message", "") for detail in answer.get("details", []))))
 
 
 def ask(host: str, port: int, call: str, arguments: dict) -> dict:
-    """Return the result of a call to one scheduler, {} where it has nothing to say. Raises what answer_to raises."""
+    """Return the result of a call to one scheduler, or {} if the reply has no result. Raises the same errors as answer_to."""
     [result] = (answer_to(host, port, call, arguments).get("result") or {"": {}}).values()
     return result
 
 
 def answer_to(host: str, port: int, call: str, arguments: dict) -> dict:
-    """Return a scheduler's whole answer to a call that it has done. Raises Absent, Declined, or OSError if it is not known whether the call was done."""
+    """Return a scheduler's full reply to a successful call. Raises Absent, Declined, or OSError if the outcome of the call is unknown."""
     post = wire.pack(wire.Message(call, wire.CALL, 0, arguments), wire.JSON)
     try:
         status, body = fetch(host, port, "/api", TIMEOUT, post=post)
@@ -60,24 +60,24 @@ def answer_to(host: str, port: int, call: str, arguments: dict) -> dict:
         raise Absent(f"{host}:{port} is not ready")
     if answer.get("responseCode") != "OK":
         said = words(answer) or f"{call}: {answer.get('responseCode', 'no reason given')}"
-        raise Declined(re.sub(r":? *JobConfiguration\(.*", "", said, flags=re.DOTALL))  # all that the job file says
+        raise Declined(re.sub(r":? *JobConfiguration\(.*", "", said, flags=re.DOTALL))  # drop the copy of the job file
     return answer
 
 
 class Leader:
-    """The scheduler that leads, whoever it is at the moment."""
+    """A client for the scheduler that currently leads."""
 
     def __init__(self, members: list[dict], patience: float) -> None:
-        """members: host and ports of each scheduler. patience: seconds in which another one may take over."""
+        """Store the schedulers to try. members: host and ports of each scheduler. patience: seconds to wait for a new leader."""
         self.places = [(member["host"], port) for member in members for port in member["ports"]]
         self.patience = patience
 
     def call(self, call: str, **arguments: object) -> dict:
-        """Return the result. Raises Declined, Absent where nobody leads in time, OSError where the answer did not come."""
+        """Return the result of a call. Raises Declined, Absent if no leader is found in time, or OSError if no reply arrives."""
         return self._asked(ask, call, arguments)
 
     def answer(self, call: str, **arguments: object) -> dict:
-        """Return the whole answer, for what is said besides the result. Raises what `call` raises."""
+        """Return the full reply, including its messages. Raises the same errors as `call`."""
         return self._asked(answer_to, call, arguments)
 
     def _asked(self, way: Callable[[str, int, str, dict], dict], call: str, arguments: dict) -> dict:
@@ -93,7 +93,7 @@ class Leader:
                     raise OSError(f"{place[0]}:{place[1]}: {call}: {getattr(error, 'reason', error)}") from None
                 else:
                     self.places.remove(place)
-                    self.places.insert(0, place)  # the next call begins there
+                    self.places.insert(0, place)  # the next call tries it first
                     return found
             if time.monotonic() > end:
                 raise Absent(f"No Aurora scheduler is leading. {'; '.join(said)}")

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What on a machine stands against a component: settings that would be lost, a program that is missing, a service that is in the way."""
+"""Find what blocks a component on a machine: settings that would be lost, a missing program, or a conflicting service."""
 
 from __future__ import annotations
 
@@ -9,20 +9,20 @@ from collections.abc import Mapping
 from pathlib import PurePath
 from typing import Any
 
-# What Apache's packages of Mesos write into the files that their start wrapper reads, by the files' names.
+# The default content of the files that the start wrapper of Apache's Mesos packages reads, by file name.
 PACKAGED = {"work_dir": "/var/lib/mesos", "quorum": "1", "zk": "zk://localhost:2181/mesos"}
 
 
 def _line(content: object, path: str) -> str:
-    """Return a line as component_facts has it for a file with this content."""
+    """Return the line that component_facts reports for a file with this content."""
     return f"{hashlib.sha256(str(content).strip().encode()).hexdigest()}  {path}"
 
 
 def lost_settings(component: str, wrapper: Mapping[str, Mapping[str, Any]], foreign: list[str]) -> str:
-    """Return an error for settings that somebody made for the start wrapper of Apache's packages, which the role's unit does not use.
+    """Return an error if there are custom settings for the start wrapper of Apache's packages, which the role's unit does not use.
 
-    wrapper has the variable that replaces a file, and its value. foreign are the files as component_facts returns them. A file is no loss if it has
-    the package's own content, or says the same as the variable.
+    wrapper: path -> the variable that replaces the file, and its value. foreign: the files as component_facts returns them.
+    Package defaults, and values that a variable repeats, can go. Anything else was set by hand and would be lost.
     """
     no_loss = {
         _line(content, path)

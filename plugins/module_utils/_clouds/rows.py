@@ -25,7 +25,7 @@ def boolean(value):
 
 
 def texts(value):
-    """A map of texts, in which what is none is empty."""
+    """Return the map with text values. Missing values become ""."""
     return {str(key): text(said) or "" for key, said in value.items()} if isinstance(value, dict) else {}
 
 

@@ -170,7 +170,7 @@ class Exoscale(Client):
         except ExoscaleAPIException as exc:
             raise self._refusal(operation, exc.response) from None
         except (requests.exceptions.RequestException, ValueError) as exc:
-            # An answer that is no JSON is a ValueError, and so is an address that is none, to which nothing answers.
+            # A reply that is not JSON raises ValueError. So does an invalid address, which gets no reply.
             if isinstance(exc, ValueError) and self._response is not None:
                 raise self._page(operation, self._response) from None
             raise self._unreached(operation, exc, self._endpoint(zone)) from None

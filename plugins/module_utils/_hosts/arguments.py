@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from ansible_collections.aurora.cluster.plugins.module_utils._hosts.seen import HOSTS
 
-FORMER = ("duplicates", "loopback", "on_conflict")  # options with values that had other names
+FORMER = ("duplicates", "loopback", "on_conflict")  # options with renamed values
 
 
 ARGUMENTS = {

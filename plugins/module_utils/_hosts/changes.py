@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What a result says of the entries of a block, one by one."""
+"""Describe the entries of a block and their changes for the module's result."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def listed(pairs: Iterable[Pair]) -> list[dict]:
 
 
 def told(old: bytes, plan: Plan, request: Request) -> dict:
-    """What the block holds, and how that differs from what the blocks held that it replaces."""
+    """Return the entries of the block, and how they differ from the entries of the blocks that it replaces."""
     lines = (old[len(BOM) :] if old.startswith(BOM) else old).split(b"\n")
     inside = [index for block in plan.replaced for index in range(block.first, block.last + 1)]
     had = [(address, to_text(name)) for address, name in pairs_of(lines, inside)]

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Ask all members of a cluster at once, as one of its machines sees them, and say what the cluster lacks to be whole."""
+"""Query all members of a cluster in parallel from one of its machines, and report why the cluster is unhealthy."""
 
 from __future__ import annotations
 
@@ -81,7 +81,7 @@ def see(members: dict[str, list[dict]], timeout: float) -> dict:
 
 
 def leaderless(seen: dict) -> list[str]:
-    """Say which ensembles are not led by exactly one member that does its work."""
+    """Return a message for each ensemble that does not have exactly one healthy leader."""
     found = []
     for component in ENSEMBLES:
         answers = seen["members"].get(component)
@@ -97,9 +97,9 @@ def leaderless(seen: dict) -> list[str]:
 
 
 def problems(seen: dict, names: list[str]) -> list[str]:
-    """Say what the cluster lacks to be whole, with as many running tasks of each name as there are in names."""
+    """Return the reasons why the cluster is unhealthy. names: the tasks that must run, with one entry for each instance."""
     found = leaderless(seen)
-    # One that a person has drained gets no task, and is as it should be.
+    # An agent that an operator has drained gets no tasks, but is not a problem.
     active = {agent["id"] for agent in seen["agents"] if agent["active"] or agent.get("drained")}
     for component, answers in seen["members"].items():
         for host, answer in answers.items():

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Settings files, read as the programs read them that they are for. Pure: bytes in, names and values out; ValueError for what they refuse."""
+"""Parse settings files the same way as the programs that use them. Pure: bytes in, names and values out. Raises ValueError for what the programs reject."""
 
 from __future__ import annotations
 
@@ -9,27 +9,27 @@ import re
 from ansible_collections.aurora.cluster.plugins.module_utils import _java_properties
 
 BLANKS = " \t\n\r"
-# A line of systemd.exec(5)'s EnvironmentFile=: a comment; a name that no = follows; or an assignment, whose value begins with any number of quoted
-# parts. Outside of quotes only the end of the line ends a value, so that a comment cannot follow it.
+# A line of systemd.exec(5)'s EnvironmentFile= is a comment, a name without =, or an assignment. A value begins with any number of quoted
+# parts. Outside of quotes, only the end of the line ends a value, so a comment cannot follow it.
 COMMENT = re.compile(r"[#;][^\r\n]*")
 COMMENT_GOES_ON = re.compile(r"[#;](?:\\[\s\S]|[^\\\r\n])*")
 NAME = re.compile(r"[^=\r\n]*")
 QUOTED = re.compile(r"""[ \t]*(?:'([^']*)(?:'|\Z)|"((?:[^"\\]|\\[\s\S])*)(?:"|\\?\Z))""")
 PLAIN = re.compile(r"[ \t]*((?:\\[\s\S]|[^\\\r\n])*)\\?")
 VARIABLE = re.compile(r"[A-Za-z_][A-Za-z0-9_]*")
-# A part of a word of a command, in single quotes, in double quotes or in none, and what is between two words.
+# Matches a part of a command's word (single-quoted, double-quoted or unquoted), or the white space between two words.
 PART = re.compile(
     r"""'(?P<single>(?:[^'\\]|\\[\s\S])*)(?:'|\\?\Z)|"(?P<double>(?:[^"\\]|\\[\s\S])*)(?:"|\\?\Z)"""
     r"""|(?P<bare>(?:[^ \t\n\r'"\\]|\\[\s\S])+)|(?P<blank>[ \t\n\r]+)"""
 )
-# What Java's trim() takes off.
+# The characters that Java's trim() removes.
 CONTROL = "".join(map(chr, range(33)))
-# Up to this version of systemd a backslash at the end of a comment makes the next line one too.
+# Up to this version of systemd, a backslash at the end of a comment continues the comment on the next line.
 COMMENTS_GO_ON = 253
 
 
 def _unquoted(text: str) -> str:
-    """Return what stands for itself outside of quotes: a backslash keeps the next character, and takes away the end of a line."""
+    """Return unquoted text with its escapes resolved. A backslash keeps the next character, but removes a line break."""
     found, kept = "", 0
     for part in re.findall(r"\\[\s\S]|[^\\]+", text):
         if part[0] == "\\":
@@ -41,12 +41,12 @@ def _unquoted(text: str) -> str:
 
 
 def _escaped(match: re.Match) -> str:
-    """Return what a backslash and the next character are within double quotes."""
+    """Return the value of a backslash escape within double quotes."""
     return match[1] if match[1] in '"\\`$' else "" if match[1] == "\n" else match[0]
 
 
 def environment(data: bytes, version: int = COMMENTS_GO_ON) -> dict[str, str]:
-    """Return the variables that systemd of a version reads from an environment file."""
+    """Return the variables that the given version of systemd reads from an environment file."""
     if b"\0" in data:
         raise ValueError("it has zero bytes, as UTF-16 does, so systemd cannot start the daemon: save it as UTF-8")
     text = data.decode("utf-8", "surrogateescape")
@@ -77,7 +77,7 @@ def environment(data: bytes, version: int = COMMENTS_GO_ON) -> dict[str, str]:
 
 
 def words(text: str) -> list[str]:
-    """Take a variable apart as systemd does for $VARIABLE in a unit's command: a backslash keeps the next character, also within quotes."""
+    """Split a value into words, as systemd does for $VARIABLE in a unit's command. A backslash keeps the next character, even within quotes."""
     found: list[str] = []
     apart = True
     for part in PART.finditer(text):
@@ -91,6 +91,6 @@ def words(text: str) -> list[str]:
 
 
 def properties(data: bytes) -> dict[str, str]:
-    """Return the settings that ZooKeeper reads from a file of Java's properties; it takes off blanks at either end of each."""
+    """Return the settings that ZooKeeper reads from a Java properties file. ZooKeeper trims each name and value."""
     found = _java_properties.read(data.decode("latin-1"))
     return {name.strip(CONTROL): value.strip(CONTROL) for name, value in found.items()}

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Tell a daemon that has ended itself while its process stays, as a Java program with a thread left over does."""
+"""Detect a daemon that has shut down while its process still runs, such as a Java program with a leftover thread."""
 
 from __future__ import annotations
 
@@ -10,12 +10,12 @@ from pathlib import Path
 from ansible_collections.aurora.cluster.plugins.module_utils import _machine
 from ansible_collections.aurora.cluster.plugins.module_utils._look.unit import Run
 
-# Seconds that a daemon may take from its start until it listens, on a machine that is busy with much else.
+# Seconds that a daemon may take from its start until it listens, on a busy machine.
 STARTING = 180
 
 
 def listens(port: int, proc: str = "/proc") -> bool:
-    """Tell whether anybody on this machine listens at a port; what cannot be read counts as somebody."""
+    """Return whether any process on this machine listens on a port. Return True if the socket tables cannot be read."""
     try:
         tables = [path.read_text() for path in (Path(proc, "net", name) for name in ("tcp", "tcp6")) if path.exists()]
     except OSError:
@@ -24,7 +24,7 @@ def listens(port: int, proc: str = "/proc") -> bool:
 
 
 def silence(run: Run, unit: str, port: int, now: float | None = None) -> str:
-    """Say that a unit which has had time to start listens nowhere; nothing where it does, or is still starting."""
+    """Return a message if a unit has had time to start but nothing listens on its port. Otherwise return ""."""
     if listens(port):
         return ""
     output = run(["systemctl", "show", "--property=ActiveEnterTimestampMonotonic", "--value", unit])[1].strip()

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What `--diff` shows of settings among which there are secrets: each line, without the values that are secret."""
+"""Prepare settings that contain secrets for `--diff`: show each line, but hide secret values."""
 
 from __future__ import annotations
 
@@ -8,18 +8,18 @@ import re
 
 from ansible_collections.aurora.cluster.plugins.module_utils._look import formats
 
-# A secret's name up to what stands before its value, in JSON also "key": "password", and the user and password of a URL.
+# Matches a secret's name up to the separator before its value (in JSON also "key": "password"), or the user and password of a URL.
 SECRET = re.compile(
     r"(?:credential|passw|passphrase|secret|token|(?:api|access|private)_?key)[\w.-]*\\*[\"']?\s*[=:,]|://[^/]*@",
     re.IGNORECASE,
 )
-# A value that only says where a secret is.
+# A value that is only the path of a secret.
 PLACE = re.compile(r"(file://)?/(etc|home|opt|root|run|srv|usr|var)/[\w./-]+")
 HIDDEN = "(secret)"
 
 
 def _shown(name: str, value: str) -> str:
-    """Return a value without its secrets; name is empty for one that names itself."""
+    """Return a value with its secrets hidden. name is empty if the value includes its own name."""
     if PLACE.fullmatch(value) or not SECRET.search(f"{name}={value}"):
         return value
     open_url = re.sub(r"://[^/]*@", f"://{HIDDEN}@", value)
@@ -27,7 +27,7 @@ def _shown(name: str, value: str) -> str:
 
 
 def _flags(value: str) -> str:
-    """Return the flags of a command, each as above. The word behind a flag without = may be its value."""
+    """Return the flags of a command with their secrets hidden. The word after a flag without = may be its value."""
     found, before = [], ""
     for word in formats.words(value):
         name, equals, rest = word.partition("=")
@@ -42,7 +42,7 @@ def _settings(form: str, content: bytes) -> dict[str, str]:
 
 
 def lines(form: str, before: bytes, after: bytes) -> tuple[str, str] | None:
-    """Return the settings before and after, one a line, or None where they cannot be read, or say the same."""
+    """Return the settings before and after, one per line; None if they cannot be read or are equal."""
     try:
         old, new = _settings(form, before), _settings(form, after)
     except ValueError:

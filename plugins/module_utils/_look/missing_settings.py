@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What the settings of a daemon do not say, though a run has to know it before it changes anything. Each gap is a sentence with the way out."""
+"""Find settings of a daemon that are missing, but that a run needs before it changes anything. Each message includes the fix."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import re
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.module_utils._look import look
 
-# How a setting is written in a file of each form, and who reads it there.
+# For each file format: how a setting is written, and which program reads it.
 WRITTEN = {
     "mesos": ("MESOS_{0}", "systemd", ""),
     "flags": ("-{0}", "the scheduler", " into AURORA_FLAGS"),
@@ -18,7 +18,7 @@ WRITTEN = {
 
 
 def unsaid(path: str, form: str, name: str, meaning: str, value: str) -> str:
-    """Say that a settings file lacks what its daemon cannot do without, and how to go on. value: what is to be written there, in words."""
+    """Return a message that a settings file lacks a required setting, with the fix. value: a description of the value to write."""
     written, reader, place = WRITTEN[form]
     written = written.format(name.upper() if form == "mesos" else name)
     with open(path, "rb") as stream:
@@ -32,7 +32,7 @@ SECURED = ["credentials", "credential", "framework_authentication_file", "Digest
 
 
 def lost_mark(params: dict, settings: dict) -> list[str]:
-    """Say that the comment is gone which says how the cluster is secured: the daemon would seem to be open to everybody."""
+    """Return a message if the comment that records the cluster's security is missing. Without it, the daemon would seem to be unsecured."""
     wanted = [item["value"] for item in params["wanted"].get("identity", []) if item["setting"] == "security"]
     if settings.get("security") != "" or not any(wanted):
         return []
@@ -47,7 +47,7 @@ def lost_mark(params: dict, settings: dict) -> list[str]:
 
 
 def left_unsaid(params: dict, settings: dict) -> list[str]:
-    """Say what deployed settings lack without which nobody can tell what the daemon has. Each directory but the first has a default."""
+    """Return a message for each missing setting that is needed to determine the daemon's state. Only the first directory has no default."""
     path, form = params["settings"]["path"], params["settings"]["form"]
     found = lost_mark(params, settings)
     for name in (params["state"] or {"settings": []})["settings"][:1]:
@@ -57,7 +57,7 @@ def left_unsaid(params: dict, settings: dict) -> list[str]:
             found.append(unsaid(path, form, name, "where the data is", value))
     name = COMPONENTS[params["component"]].quorum_setting
     number = settings.get(name)
-    # Aurora counts one where nothing is said, and a master only where it has no ZooKeeper.
+    # Aurora's quorum defaults to 1. A master has that default only without ZooKeeper.
     if number == "" and form == "mesos" and settings.get("zk"):
         found.append(unsaid(path, form, name, "how many must agree", "what the other masters have"))
     elif number and not re.fullmatch("[0-9]+", number):
@@ -66,7 +66,7 @@ def left_unsaid(params: dict, settings: dict) -> list[str]:
 
 
 def without_settings(params: dict, seen: dict) -> list[str]:
-    """Say that a daemon is here whose settings are not, nor its data where it is wanted: it would begin with nothing beside its data."""
+    """Report a unit whose settings file is missing and whose data is not in the wanted place. The daemon would start with an empty data directory."""
     unit = params["daemons"][0]["unit"] if params["daemons"] else ""
     known = seen["settings"] is not None or seen["problems"] or seen["state"]
     if known or unit not in seen["units"] or not (params["settings"] and params["state"]):

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Directories on the way to those of the components, such as /var/lib/mesos above a master's and an agent's.
+"""Parent directories of the components' directories, such as /var/lib/mesos above those of a master and an agent.
 
-They are root's and open to all, because nobody knows who else has something below them. Releases up to 0.2 gave them owner and mode of the
-directory that they led to, so that tasks did not reach their own sandbox below a master's.
+They belong to root and are open to all, because other users may have files below them. Releases up to 0.2 gave them the owner and mode of
+the component's directory. As a result, tasks could not reach their sandbox below a parent that a master had created.
 """
 
 from __future__ import annotations
@@ -15,11 +15,11 @@ from collections.abc import Iterable, Mapping
 from ansible_collections.aurora.cluster.plugins.module_utils._look.look import Run, file_difference
 
 OPEN = {"owner": "root", "group": "root", "mode": "0755"}
-Rights = Mapping  # [str, str] is more than Python 3.8 on a machine takes
+Rights = Mapping  # Python 3.8 on a managed machine does not accept [str, str]
 
 
 def on_the_way(path: str) -> list[str]:
-    """Return the directories that one passes on the way to a path, the outermost first, and where links lead instead of the links."""
+    """Return the parent directories of a path, the outermost first, with links replaced by their targets."""
     own = os.path.realpath(path)
     places, found = {own}, set()
     place = os.path.abspath(path)
@@ -34,17 +34,18 @@ def on_the_way(path: str) -> list[str]:
 
 
 def _leads_only_to(place: str, ours: Iterable[str]) -> bool:
-    """Tell whether a directory holds nothing but ways to some paths, or these themselves."""
+    """Return whether a directory contains only the given paths or their parent directories."""
     below = f"{place.rstrip('/')}/"
     steps = {path[len(below) :].partition("/")[0] for path in ours if path.startswith(below)}
     return set(os.listdir(place)) <= steps
 
 
 def left_wrong(run: Run, directories: Mapping[str, Rights], others: Mapping[str, Rights]) -> list[str]:
-    """Return the directories on the way to a component's that have rights which a former release gave them.
+    """Return the parents of a component's directories that still have the owner and mode that a former release gave them.
 
-    others: the directories of other components that the machine has, or had. A directory that a person made is told by its rights, which are
-    none of ours. Root's could be a person's, so they have to hold nothing else. What a package brought, or a disk, was never made by us.
+    others: the directories of other components that the machine has, or had.
+    A directory made by hand is recognized because its owner and mode match no component's. A directory of root could still be made by hand,
+    so it counts only if it contains nothing else. The collection never created a mount point or a package's directory.
     """
     ours = {os.path.realpath(path) for path in [*directories, *others]}
     given = [rights for rights in [*directories.values(), *others.values()] if rights != OPEN]
@@ -63,7 +64,10 @@ def left_wrong(run: Run, directories: Mapping[str, Rights], others: Mapping[str,
 
 
 def cut_off(path: str, mended: Iterable[str]) -> list[str]:
-    """Say which directories, besides those that are repaired, keep tasks from their sandboxes below a path. They are a person's, and stay so."""
+    """Return a message for each parent directory that keeps tasks from their sandboxes below a path.
+
+    Directories that the run repairs are skipped. The rest belong to the operator, and are not changed.
+    """
     closed = [place for place in on_the_way(path) if os.path.isdir(place) and not os.stat(place).st_mode & stat.S_IXOTH]
     return [
         f"Tasks do not reach their own files in {path} by the full path, because only some users may enter {place}. Run chmod o+x {place} on the machine"

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Tell Aurora's own scheduler, a Java program, from the embedded one. Neither reads what the other keeps."""
+"""Distinguish Aurora's own scheduler, a Java program, from the embedded one. Neither can read the other's data."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ LARGEST = 1 << 16  # of a start script
 
 
 def of_program(path: str) -> str:
-    """Return what kind of scheduler a program is: embedded, java, or "" where it cannot be told."""
+    """Return what kind of scheduler a program is: embedded, java, or "" if unknown."""
     try:
         with open(path, "rb") as stream:
             begin = stream.read(LARGEST)
@@ -23,7 +23,7 @@ def of_program(path: str) -> str:
 
 
 def started_by(unit: str) -> str:
-    """Return the path of the program that a unit's file starts, "" where there is no such file."""
+    """Return the path of the program that a unit file starts; "" if there is no such file."""
     try:
         with open(unit, encoding="utf-8", errors="replace") as stream:
             program = re.search(r"^ExecStart=[-@:+!]*(\S+)", stream.read(), re.MULTILINE)

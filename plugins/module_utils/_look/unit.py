@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What systemd says of a unit, on the machine itself."""
+"""Query systemd about a unit on the local machine."""
 
 from __future__ import annotations
 
@@ -11,18 +11,18 @@ from typing import NamedTuple
 
 PROPERTIES = ("ActiveState", "SubState", "UnitFileState", "Result", "ExecMainStatus", "NRestarts")
 SINCE = "ActiveEnterTimestampMonotonic"  # microseconds of the clock that time.monotonic reads
-# A unit that ended and was started again so often while somebody waited will not come up by waiting on.
+# A unit that restarts this often during a wait will not come up, however long the wait.
 RESTARTS = 3
-# Seconds of one attempt, RestartSec included, up to which it counts: a daemon that gives up after a minute waits for its quorum.
+# An attempt counts only if it lasts at most this many seconds, including RestartSec. A daemon that exits after a minute is waiting for its quorum.
 ATTEMPT = 15
 
-# Lines of a journal that hide the cause: they come by the dozen, before it and after it.
+# Journal lines that hide the cause of a failure, because dozens of them come before and after it.
 TELLS_NOTHING = re.compile(
     r"^\s+at [\w.$/<>@-]+\(|^\s*\.\.\. \d+ (more|common frames)|[Ll]eft-over process|remains running after unit stopped"
     r"|usually indicates unclean termination"
 )
 
-# What few people can tell from a log, and what helps.
+# Log messages that are hard to interpret, each with its fix.
 REMEDIES = (
     (
         re.compile(r"(NoClassDefFound|NoSuchMethod|NoSuchField|UnsatisfiedLink)Error: .*\borg[./]apache[./]mesos[./]"),
@@ -31,12 +31,12 @@ REMEDIES = (
     ),
 )
 
-# AnsibleModule.run_command, or what stands for it in a test: arguments to status, output and errors.
-Run = Callable  # [..., tuple[int, str, str]] is more than Python 3.8 on a machine takes
+# AnsibleModule.run_command, or a test double: takes arguments, and returns status, output and errors.
+Run = Callable  # Python 3.8 on a managed machine does not accept [..., tuple[int, str, str]]
 
 
 class Unit(NamedTuple):
-    """active and failed are what they say; `looping` counts starts after the first."""
+    """The systemd properties of a unit. `restarts` counts the starts after the first."""
 
     properties: dict[str, str]
 
@@ -58,7 +58,7 @@ class Unit(NamedTuple):
 
     @property
     def just_restarted(self) -> bool:
-        """Whether systemd has started it again a moment ago, as it does with one that ends again and again."""
+        """Return whether systemd restarted the unit a moment ago, as it does with a unit that keeps crashing."""
         age = time.monotonic() - int(self.properties.get(SINCE) or 0) / 1e6
         return self.active and self.restarts > 0 and 0 <= age <= ATTEMPT
 
@@ -68,33 +68,33 @@ class Unit(NamedTuple):
 
 
 def show(run: Run, unit: str) -> Unit:
-    """Ask systemd for a unit; one that it does not know is inactive."""
+    """Return a unit's properties from systemd. An unknown unit is inactive."""
     _status, output, _errors = run(["systemctl", "show", f"--property={','.join((*PROPERTIES, SINCE))}", unit])
     return Unit(dict(line.split("=", 1) for line in output.splitlines() if "=" in line))
 
 
 def looping(restarts: int, seconds: float) -> bool:
-    """Tell whether a unit that was restarted so often in so many seconds runs in circles."""
+    """Return whether this many restarts in this many seconds mean that a unit is in a restart loop."""
     return restarts >= RESTARTS and seconds / restarts <= ATTEMPT
 
 
 def telling(text: str, lines: int) -> str:
-    """Return the last lines of a log that say something: no frames of a stack, and not what systemd says of tasks that run on."""
+    """Return the last useful lines of a log. Stack frames and systemd's messages about tasks that keep running are left out."""
     return "\n".join([line for line in text.splitlines() if line.strip() and not TELLS_NOTHING.search(line)][-lines:])
 
 
 def log(run: Run, unit: str, lines: int = 25) -> str:
-    """Return the last telling lines of a unit's journal, without the user and password of any URL."""
-    read = lines * 40  # an agent has a line for each process of its tasks, an exception of Java one for each call
+    """Return the last useful lines of a unit's journal, without the user and password of any URL."""
+    read = lines * 40  # an agent logs a line for each process of its tasks, a Java exception one for each frame
     _status, output, errors = run(["journalctl", "--no-pager", f"--lines={read}", "--output=cat", f"--unit={unit}"])
     return without_userinfo(telling(output, lines) or errors)
 
 
 def remedy(text: str) -> str:
-    """Return what helps against what a log tells; empty where it needs no explanation."""
+    """Return the fixes for known errors in a log; "" if it has no such errors."""
     return "\n".join(sentence for cause, sentence in REMEDIES if cause.search(text))
 
 
 def without_userinfo(text: str) -> str:
-    """Return a text that a person reads without the user and password of any URL in it."""
+    """Return a text for display, without the user and password of any URL in it."""
     return re.sub(r"://[^/\s]*@", "://", text)

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Which machines an inventory is asked for, as far as every cloud can be asked the same way."""
+"""The inventory's machine filters that work the same way for every cloud."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ except ImportError:
 
 
 def condition(option, expression):
-    """A function that tells whether the JMESPath `expression` is true for a row, None without an expression."""
+    """Return a function that tests whether the JMESPath `expression` is true for a row; None without an expression."""
     if not expression:
         return None
     if jmespath is None:
@@ -38,12 +38,12 @@ def texts(value):
 
 
 def check_tags(option, tags):
-    """Complain about a tag, or label, that is asked for without a value, or with one that YAML has changed."""
+    """Raise ValueError if a requested tag or label has no value, or a value that YAML has converted."""
     for key, value in tags.items():
         if isinstance(value, dict) or value in (None, []):
             raise ValueError(f"`{option}` has no value for {key!r}. Give a text or a list of texts.")
         for one in value if isinstance(value, (list, tuple)) else [value]:
-            # What was written true, yes or 1.10 would be looked for as True and 1.1, and never found.
+            # YAML converts true, yes and 1.10, so the search would be for True or 1.1 and never match.
             if one is None or isinstance(one, (bool, float)):
                 said = "null" if one is None else str(one).lower()
                 raise ValueError(
@@ -52,14 +52,14 @@ def check_tags(option, tags):
 
 
 def in_states(row, states):
-    """Whether a machine is in one of `states`, if any are given.
+    """Return whether a machine is in one of `states`, if any are given.
 
-    One whose state is not told passes: it is listed with a warning, and not missing without a word.
+    A machine without a reported state matches, so that it is listed with a warning instead of being dropped silently.
     """
     state = text(row.get("state"))
     return not states or state is None or state.strip().lower() in [wanted.lower() for wanted in states]
 
 
 def has_tags(have, wanted):
-    """Whether the map of texts `have` has each of `wanted`, whose values are a text or a list of those that will do."""
+    """Return whether the tags in `have` include each tag of `wanted`. A wanted value is a string or a list of accepted strings."""
     return all(have.get(str(key)) in texts(value) for key, value in wanted.items())

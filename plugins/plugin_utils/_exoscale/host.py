@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""From a row of list-instances, spelled out, to the facts of a host, without a look at anything else."""
+"""Convert an expanded row of list-instances to the facts of a host, without further requests."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def _card(network):
 
 
 def facts(row):
-    """What is known of a machine. All keys are always there; None, an empty list or map stand for unknown."""
+    """Return the facts of a machine. All keys are always present; None, an empty list or an empty map means unknown."""
     if not isinstance(row, dict):
         raise OddMachine(f"the listing holds {type(row).__name__} where a machine should be")
     template, kind = reference(row, "template"), reference(row, "instance-type")

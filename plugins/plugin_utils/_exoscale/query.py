@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Which machines an inventory is asked for: the listings it takes, and what is sorted out of them here."""
+"""Select Exoscale machines for the inventory: the API listings, and the filters that are applied locally."""
 
 from __future__ import annotations
 
@@ -11,14 +11,14 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._clouds.query impor
 
 
 class Extras:
-    """What the API is asked besides its instances. One refusal is enough, and costs none of them."""
+    """Optional API requests for details of instances. A refused operation is not tried again, and no instance is dropped because of it."""
 
     def __init__(self, client):
         self._client = client
         self.refused = {}
 
     def ask(self, operation, zone=None, **params):
-        """The answer, an empty one if there is none to be had."""
+        """Return the API's reply, or {} if the request is refused."""
         if operation in self.refused:
             return {}
         try:
@@ -26,16 +26,16 @@ class Extras:
         except ExoscaleError as error:
             if not error.refused:
                 raise
-            # A template may be deleted while machines of it live on. An id that is none is refused with 400.
+            # A template may be deleted while its machines still exist. An invalid id is refused with 400.
             if error.code not in (400, 404):
                 self.refused[operation] = error
             return {}
 
 
 def fetch(client, zones, tags, states, warn):
-    """The machines asked for, as rows of list-instances with `zone`, and all that is known of template, type and networks.
+    """Return the selected machines as rows of list-instances, with `zone` and the known details of template, type and networks.
 
-    `warn` is told what could not be known.
+    `warn` is called with a message if details could not be fetched.
     """
     machines = []
     extras = Extras(client)
@@ -59,14 +59,14 @@ def fetch(client, zones, tags, states, warn):
 
 
 def matches(row, tags, states):
-    """Whether `row` is asked for. What is not even a machine passes, for somebody to complain about it."""
+    """Return whether `row` matches the filters. A row that is not an object matches, so that a later step reports it."""
     if not isinstance(row, dict):
         return True
     return in_states(row, states) and has_tags(labels_of(row), tags)
 
 
 def _spell_out(extras, zone, machines):
-    """Fill in what a listed instance names by its id alone. Nothing is asked where the listing tells it already."""
+    """Fill in the details of objects that a listed instance names only by id. No request is made for details that the listing already has."""
     _fill(machines, "template", "default-user", lambda ident: extras.ask("get-template", zone, id=ident))
     _fill(machines, "instance-type", "family", lambda ident: extras.ask("get-instance-type", zone, id=ident))
     if any(rows(row.get("private-networks")) for row in machines):
@@ -86,7 +86,7 @@ def _spell_out(extras, zone, machines):
 
 
 def _fill(machines, field, telling, ask):
-    """Complete the references `field`, which are whole if they have the key `telling`, with one question for each id."""
+    """Complete the references in `field`, with one request for each id. A reference that has the key `telling` is complete already."""
     known = {}
     for row in machines:
         short = reference(row, field)
@@ -99,7 +99,7 @@ def _fill(machines, field, telling, ask):
 
 
 def _lease(network, row):
-    """The name of a private network, and the address that it leases to the instance."""
+    """Return the name of a private network, and the address that it leases to the instance."""
     if network is None:
         return {}
     leased = [lease.get("ip") for lease in rows(network.get("leases")) if lease.get("instance-id") == row.get("id")]

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What an agent may change and stay the same agent, by Mesos' reconfiguration policy `additive` (its src/slave/compatibility.cpp)."""
+"""The changes that an agent allows without becoming a new agent, under Mesos' reconfiguration policy `additive` (its src/slave/compatibility.cpp)."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ def _pairs(text: str) -> dict[str, str]:
 
 
 def _numbers(ranges: str) -> list[tuple[int, int]]:
-    """Return first and last of each range in "[31000-31005, 31006-31007]", as one where they meet."""
+    """Return first and last of each range in "[31000-31005, 31006-31007]". Adjacent ranges are merged."""
     found: list[tuple[int, int]] = []
     for first, last in sorted((int(first), int(last)) for first, last in re.findall(r"(\d+)\s*-\s*(\d+)", ranges)):
         if found and first <= found[-1][1] + 1:
@@ -25,7 +25,7 @@ def _numbers(ranges: str) -> list[tuple[int, int]]:
 
 
 def _keeps(before: str, after: str, scalars_grow: bool) -> bool:
-    """Tell whether a value still has all that it had."""
+    """Return whether the new value includes all of the old value."""
     if before[:1] == after[:1] == "[":
         return all(
             any(first <= old_first and old_last <= last for first, last in _numbers(after))
@@ -41,15 +41,15 @@ def _keeps(before: str, after: str, scalars_grow: bool) -> bool:
 
 
 def only_grows(deployed: str, wanted: str, setting: str = "resources") -> bool:
-    """Tell whether an agent may go on with other resources or attributes. A number may grow that is a resource, and none that is an attribute."""
+    """Return whether an agent can keep its identity with other resources or attributes. A numeric resource may grow; a numeric attribute may not."""
     before, after = _pairs(deployed), _pairs(wanted)
     kept = all(name in after and _keeps(value, after[name], setting == "resources") for name, value in before.items())
-    # Without resources in its settings an agent takes all that its machine has.
+    # Without resources in its settings, an agent uses all resources of its machine.
     return kept and (bool(before) or not after or setting != "resources")
 
 
 def growing(seen: dict) -> list[str]:
-    """Say in words what an agent gets more of while its tasks keep running, the same for all agents that get more of the same."""
+    """Describe what grows on an agent while its tasks keep running. The text is the same for all agents on which the same items grow."""
     found = []
     for item in seen["wanted"].get("identity", []) if seen["settings"] is not None else []:
         name, wanted = item["setting"], str(item["value"])

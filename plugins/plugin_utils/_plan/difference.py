@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Say in words what of a component on one machine is not as it is wanted: its programs, files and units. Pure, as the rest of the plan."""
+"""Describe how a component's programs, files and units on one machine differ from the wanted state. Pure, like the rest of the plan."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import fnmatch
 import os
 import re
 
-RIGHTS = ("owner", "mode")  # what can differ and concerns no daemon that runs
+RIGHTS = ("owner", "mode")  # differences that do not affect a running daemon
 
 
 def _version_of(archive: str) -> str:
@@ -17,12 +17,12 @@ def _version_of(archive: str) -> str:
 
 
 def archive_version(digits: str, archive: str) -> str:
-    """Return the version in an archive's name, or else the digits of its checksum, by which nobody can tell a newer one."""
+    """Return the version in an archive's name, or else the digits of its checksum. The digits do not show which archive is newer."""
     return _version_of(archive) or digits
 
 
 def programs(seen: dict) -> tuple[list[str], list[str]]:
-    """Return what has to be installed where nothing is, and the changes of version ("mesos 1.10.1 to 1.11.0") where something is."""
+    """Return the missing programs, and the version changes of installed programs ("mesos 1.10.1 to 1.11.0")."""
     missing, changes = [], []
     for wanted in seen["wanted"].get("programs", []):
         if "directory" in wanted:
@@ -52,7 +52,7 @@ def release(version: str) -> list[int]:
 
 
 def unreadable(component: str, seen: dict) -> str:
-    """Return a sentence if the wanted version of Aurora could not read the data that is there (upstream's release notes say so)."""
+    """Return a message if the wanted version of Aurora cannot read the existing data, according to upstream's release notes."""
     if component != "aurora_scheduler" or seen["state"] is False:
         return ""
     own = next(iter(seen["wanted"].get("programs", [])), {})
@@ -82,11 +82,11 @@ def unreadable(component: str, seen: dict) -> str:
 
 
 def differences(seen: dict) -> list[str]:
-    """Return, in words, what of the files and units is not as it is wanted and needs the daemon's turn."""
+    """Describe the files and units that differ from the wanted state, so that the daemon has to be updated."""
     found = []
     for unit, daemon in seen["daemons"].items():
         changed = [
-            # Several directories may have the same name, and of these people look for the right one.
+            # Show the full path for owner and mode, because several directories may have the same name.
             f"{path if how in RIGHTS else os.path.basename(path)} ({how})"
             if how != "content"
             else os.path.basename(path)
@@ -105,7 +105,7 @@ def differences(seen: dict) -> list[str]:
 
 
 def runs_on(seen: dict) -> bool:
-    """Tell whether all that differs is set right while the daemons run on: owners, modes, and the machine's own files, which no daemon reads."""
+    """Return whether all differences can be fixed without a restart: owners, modes, and the machine's own files, which no daemon reads."""
     daemons = seen["daemons"].values()
     found = {how for daemon in daemons for how in daemon["differs"].values()}
     return found <= {*RIGHTS} and not (
@@ -114,7 +114,7 @@ def runs_on(seen: dict) -> bool:
 
 
 def down(seen: dict) -> list[str]:
-    """Return, in words, the units that do not run, or not for long, or would not at the next boot."""
+    """Describe the units that are down, have just been restarted by systemd, or would not start at boot."""
     found = []
     for unit, daemon in seen["daemons"].items():
         if not daemon["active"]:

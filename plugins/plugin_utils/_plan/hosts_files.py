@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Which hosts files are not as they are wanted, and who tells the machines that --limit leaves out of new ones."""
+"""Find outdated hosts files, and choose the machines that add new names to the hosts files of machines outside --limit."""
 
 from __future__ import annotations
 
@@ -21,25 +21,25 @@ def names_in(blocks: Iterable[str]) -> set[str]:
 
 
 def raw(hostvars: Any, host: str) -> Mapping[str, Any]:
-    """Return a host's variables as they are; of results, which hold no templates, Ansible would look for them in each value."""
+    """Return a host's variables without templating. Results contain no templates, but Ansible would still search each value for them."""
     return hostvars.raw_get(host) if hasattr(hostvars, "raw_get") else hostvars.get(host, {})
 
 
 def names_all(variables: Mapping[str, Any]) -> bool:
-    """Tell whether a machine's hosts file is to have the names of all machines."""
+    """Return whether a machine's hosts file should have the names of all machines."""
     managed = boolean(variables.get("hosts_manage", True), strict=False)
     return managed and variables.get("hosts_on_missing", "fail") == "fail"
 
 
 def differing(hostvars: Mapping[str, Any], groups: Mapping[str, list[str]], hosts: list[str]) -> list[str]:
-    """Return the machines whose hosts files lack names or have others, as far as that was seen."""
+    """Return the machines whose hosts files are known to lack names or to have wrong names."""
     machines = {name.lower() for name in groups.get("aurora_cluster", []) if not canonical(name)}
-    # As a rule all machines have the same block, and with thousands of machines each has thousands of lines.
+    # Cache by block: all machines usually have the same block, and it can have thousands of lines.
     whole: dict[tuple[str, ...], bool] = {(): True}
     found = []
     for host in hosts:
         seen = (raw(hostvars, host).get(MACHINE) or {}).get("hosts") or {}
-        # The preflight checks compare all of it. Others see the text only.
+        # The preflight checks compare the whole file. Other inspections return only its text.
         blocks = tuple(BLOCK.findall(seen.get("content") or ""))
         if blocks not in whole:
             whole[blocks] = machines <= names_in(blocks)
@@ -49,14 +49,14 @@ def differing(hostvars: Mapping[str, Any], groups: Mapping[str, list[str]], host
 
 
 def telling(hostvars: Mapping[str, Any], groups: Mapping[str, list[str]], new: set[str]) -> dict[str, list[str]]:
-    """Return which machines of a run write the hosts files of which others: those that --limit leaves out, if a machine of the run is new to them.
+    """Return machine of the run -> machines outside --limit whose hosts files it writes. This is needed only if a machine of the run is new to them.
 
-    new: the machines of the run that get a component. Without the preflight checks nobody is told: a person may want to write a single file.
+    new: the machines of the run that get a component. Without the preflight checks the result is empty, because the user may want to write a single file.
     """
     machines = groups.get("aurora_cluster", [])
     asked = [host for host in machines if MACHINE in raw(hostvars, host)]
     others = [host for host in machines if host not in asked]
     own = {host: raw(hostvars, host)[MACHINE].get("hosts") or {} for host in asked}
-    # Where a file cannot be compared, a machine without a component may be new.
+    # If a file cannot be compared, a machine that has no component yet may be new.
     news = [host for host in asked if own[host].get("as_wanted") is False or (host in new and not own[host])]
     return {host: others[number :: len(news)] for number, host in enumerate(news) if others[number :: len(news)]}

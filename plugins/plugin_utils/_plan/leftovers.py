@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Members that run, or are named by others, and are not in the group any more, and agents whose masters are gone. Pure, as the rest of the plan."""
+"""Find members that left their group but still run or are still configured, and agents whose masters are gone. Pure, like the rest of the plan."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import L
 def leftover_members(
     component: str, looks: dict[str, dict[str, dict]], group: list[str], there: dict[str, str], leaving: Collection[str]
 ) -> list[Row]:
-    """Return a row for each of them. there: machines with the component's units, each with these; leaving: those with a row already."""
+    """Return a row for each leftover member. there: machine -> its units of the component. leaving: machines that have a row already."""
     found = {host: f"{units} is still there" for host, units in there.items() if host not in leaving}
     for host, seen in looks.get(component, {}).items():
         for name in re.findall(r"=(\S+)", (seen["settings"] or {}).get("members", "")):
@@ -26,7 +26,7 @@ def leftover_members(
         registered = {
             name for seen in looks.get("mesos_master", {}).values() for name in (seen["answer"] or {}).get("agents", [])
         }
-        # An agent that nobody looked at may be registered under any name.
+        # An agent that was not inspected may be registered under any name.
         if all(host in looked_at or host in registered for host in group):
             for name in registered - names - set(group):
                 found.setdefault(name, "registered with the leading master")
@@ -34,7 +34,10 @@ def leftover_members(
 
 
 def orphans(looks: dict[str, dict[str, dict]], groups: dict[str, list[str]]) -> str:
-    """Say whom members have worked with of whose state nothing is left, as after the only master was lost; empty where there is nobody."""
+    """Return a warning if agents still belong to masters, or daemons to a ZooKeeper, that lost all state. Otherwise return "".
+
+    This happens, for example, after the only master was lost.
+    """
 
     def anew(component: str) -> bool:
         seen, group = looks.get(component, {}), groups.get(component, [])

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Which machines are updated in which order, and which of them reboot. Pure, as the rest of the plan.
+"""Plan the order in which machines are updated, and which of them reboot. Pure, like the rest of the plan.
 
-What was seen of a machine is what the module machine_updates returns.
+The observed state of a machine (`seen`) is the result of the module machine_updates.
 """
 
 from __future__ import annotations
@@ -18,16 +18,16 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import 
 
 NEEDED, ALWAYS, NEVER = "needed", "always", "never"
 TURN_AGENTS, TURN_MEMBERS = "agents", "members"  # in batches, and one at a time
-NAMED = 3  # packages that are named
+NAMED = 3  # how many packages are listed by name
 
 
 @dataclass
 class Row:
-    """One machine.
+    """The plan for one machine.
 
-    does: update, restart or reboot, as the table says it. turn: "" for a machine with nothing to do. reboot: whether it is known before the update
-    that the machine reboots. drain: whether its agent gives its tasks away for that, and gets tasks again. here: whether the playbook runs there.
-    needs: the ensembles of which a majority of the others must be healthy right before its turn.
+    does: update, restart or reboot, as shown in the table. turn: "" for a machine with nothing to do. reboot: whether it is known before the update
+    that the machine reboots. drain: whether its agent is drained for that, and reactivated afterwards. here: whether the playbook runs on it.
+    needs: the ensembles in which a majority of the other members must be healthy right before its update.
     """
 
     host: str
@@ -42,7 +42,7 @@ class Row:
 
 @dataclass
 class Wish:
-    """What a person wants: `reboot` is one of the three above, `release` the codename of the next Debian."""
+    """The user's options: `reboot` is NEEDED, ALWAYS or NEVER, and `release` is the codename of the next Debian."""
 
     reboot: str = NEEDED
     release: str = ""
@@ -62,13 +62,13 @@ def _packages(updates: Sequence[Mapping[str, Any]]) -> str:
 
 
 def next_release(seen: Mapping[str, Any], wish: Wish) -> str:
-    """Return the release that a machine is to get, also if an earlier run was interrupted; empty if it stays."""
+    """Return the release to upgrade a machine to, including the target of an interrupted run; "" if it keeps its release."""
     release = wish.release or seen["begun"].get("release", "")
     return release if release != seen["codename"] else ""
 
 
 def row(host: str, seen: Mapping[str, Any], wish: Wish, controller: str) -> Row:
-    """Return what is to be done on one machine, whatever the others are."""
+    """Return the plan for one machine, regardless of the other machines."""
     release, updates = next_release(seen, wish), seen["updates"]
     reasons = [f"Debian {seen['codename']} to {release}"] if release else [_packages(updates)] if updates else []
     if seen["interrupted"]:
@@ -94,19 +94,19 @@ def row(host: str, seen: Mapping[str, Any], wish: Wish, controller: str) -> Row:
 
 
 def keeps_majority(group: list[str]) -> bool:
-    """Tell whether an ensemble can do without one of its members."""
+    """Return whether an ensemble keeps its majority without one of its members."""
     return len(group) - 1 >= quorum(group)
 
 
 def next_step(row: Mapping[str, Any], seen: Mapping[str, Any], reboot: str) -> dict[str, Any]:
-    """Return whether a machine reboots, and otherwise the components to restart, from what is seen after its updates were installed."""
+    """Return whether a machine reboots, and otherwise the components to restart. seen: its state after the updates were installed."""
     reboots = not row["here"] and (reboot == ALWAYS or (reboot == NEEDED and bool(seen["reboot"])))
     outdated = {UNIT_OF.get(unit) for unit in seen["daemons"]}
     return {"reboot": reboots, "restart": [name for name in COMPONENTS if name in outdated and not reboots]}
 
 
 def outages(hosts: Iterable[str], groups: Mapping[str, list[str]]) -> list[str]:
-    """Return a sentence for the ensembles that lose their majority with one of some machines, and one for a single agent."""
+    """Return a message for the ensembles that lose their majority while one of the hosts is down, and a message if a host is the only agent."""
     found: dict[str, list[str]] = {}
     agents = groups.get("mesos_slave") or []
     alone = [*agents] if len(agents) == 1 and {*agents} & {*hosts} else []
@@ -130,13 +130,13 @@ def outages(hosts: Iterable[str], groups: Mapping[str, list[str]]) -> list[str]:
 def refusals(
     looks: Mapping[str, Mapping[str, Any]], hosts: list[str], groups: Mapping[str, list[str]], wish: Wish
 ) -> list[str]:
-    """Return why the run must not begin, a sentence each."""
+    """Return the reasons why the run must not start, one message each."""
     full = [f"{host}: {sentence}" for host in hosts for sentence in looks[host]["lacking"]]
     return full + ([] if wish.outage else outages(hosts, groups))
 
 
 def notes(looks: Mapping[str, Mapping[str, Any]], rows: list[Row], controller: str) -> list[str]:
-    """Return what a person should know beside the table."""
+    """Return the notes that are shown below the table."""
     found = []
     if containers := [row.host for row in rows if row.turn and looks[row.host]["container"]]:
         found.append(
@@ -152,7 +152,7 @@ def notes(looks: Mapping[str, Mapping[str, Any]], rows: list[Row], controller: s
 
 
 def table(rows: list[Row]) -> list[str]:
-    """Return the machines in their order, those with the same to do in one line, and then the others."""
+    """Return the lines of the table: machines in update order, then machines with nothing to do. Machines with the same plan share a line."""
     found: dict[tuple[str, ...], list[str]] = {}
     for each in rows:
         found.setdefault((each.turn, each.does or "nothing", each.why), []).append(each.host)
@@ -172,9 +172,9 @@ def plan(
     wish: Wish,
     controller: str,
 ) -> dict[str, Any]:
-    """Return the rows in the order of their turns, the table, and the reasons against it.
+    """Return the rows in update order, the table, and the reasons to refuse the run.
 
-    looks: host -> what was seen. leaders: host -> how many ensembles it leads. drained: hosts whose agents a person has drained, which stay so.
+    looks: host -> observed state. leaders: host -> how many ensembles it leads. drained: hosts whose agents an operator has drained; they stay drained.
     controller: the computer that runs the playbook.
     """
     members = {host for component in ENSEMBLES for host in groups.get(component) or []}
@@ -187,7 +187,7 @@ def plan(
             name for name in ENSEMBLES if each.host in (groups.get(name) or []) and keeps_majority(groups[name])
         ]
         each.drain = each.host in agents and (each.host not in drained or bool(looks[each.host]["begun"]))
-    # The canary is an agent. The controller comes after all that this run reboots.
+    # The canary is an agent. The controller comes after the machines that this run reboots.
     rows.sort(
         key=lambda each: (
             not each.turn,

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""How a running cluster comes to be secured otherwise (playbooks/secure.yml). Pure, as the rest of the plan.
+"""Plan a change of a running cluster's security level (playbooks/secure.yml). Pure, like the rest of the plan.
 
-An ensemble goes there in steps, each of which works with the one before and the one after it alone. So a run that was cut off goes on with the step that
-any of its members has begun. Which one a member is at stands in its settings, in the comment that roles/_common/vars/main.yml writes.
+An ensemble changes in steps. Each step is compatible only with the previous and the next step. So after an interruption, a run continues with
+the step that any member has begun. A member's settings record its step, in the comment that roles/_common/vars/main.yml writes.
 """
 
 from __future__ import annotations
@@ -13,13 +13,13 @@ from collections.abc import Collection, Mapping
 from typing import NamedTuple
 
 LEVELS = ("none", "authentication", "tls")
-# Who takes the first step. Agents and schedulers take none: they stop, and begin anew in the new way.
+# The components that take the first step. Agents and schedulers take no steps: they stop, and start again with the new settings.
 ACCEPT = ("zookeeper", "mesos_master")
-# Its servers prove themselves to each other alone, which takes both steps, and none where there is one.
+# Only ZooKeeper's servers authenticate to each other. That takes both steps, or no step for a single server.
 AMONG_THEMSELVES = "zookeeper"
-# With this an agent signs what its tasks' executors show it.
+# The key with which an agent signs the tokens of its tasks' executors.
 EXECUTORS = "/etc/aurora-cluster/mesos-agent-executors"
-# What agents and executors trust each other by, which executors read when they begin.
+# The certificate authority that agents and executors use to trust each other. Executors read it when they start.
 AUTHORITY = "/etc/aurora-cluster/ca.crt"
 MARK = re.compile(
     r"(?P<level>\w+) with the secrets (?P<secrets>[^\W_]+)(?:_(?P<authority>\w+))?(?: \(step (?P<step>\w+) from (?P<former>\w+)\))?"
@@ -27,7 +27,7 @@ MARK = re.compile(
 
 
 class Mark(NamedTuple):
-    """What is deployed: level and secrets, and on the way there the step and the level that is left."""
+    """The deployed level and secrets. During a change, it also has the step and the former level."""
 
     level: str = "none"
     secrets: str = ""
@@ -47,7 +47,7 @@ def wanted(level: str, secrets: str) -> Mark:
 
 
 def obstacle(marks: Collection[Mark], level: str, secrets: str, directory: str) -> str:
-    """Say why a cluster with these marks cannot be secured as it is wanted; nothing where it can."""
+    """Return why a cluster with these marks cannot be secured as wanted; "" if it can."""
     highest = max((mark.level for mark in marks), key=LEVELS.index)
     if LEVELS.index(level) < LEVELS.index(highest):
         return (
@@ -76,7 +76,7 @@ def obstacle(marks: Collection[Mark], level: str, secrets: str, directory: str) 
 
 
 def unsettled(marks: Collection[Mark], level: str) -> str:
-    """Say why the passwords of a cluster with these marks cannot be changed; nothing where they can."""
+    """Return why the passwords of a cluster with these marks cannot be changed; "" if they can."""
     if level != "none" and {(mark.level, mark.step) for mark in marks} == {(level, None)}:
         return ""
     why = "that level has no passwords" if level == "none" else "not every daemon is secured like that"
@@ -84,7 +84,7 @@ def unsettled(marks: Collection[Mark], level: str) -> str:
 
 
 def ending(differs: Mapping[str, str], directory: str) -> list[str]:
-    """Say why tasks would end on an agent whose files differ so from what is wanted."""
+    """Return a message for each changed file of an agent that would end its running tasks."""
     return [
         f"Running tasks recognize their agent by {path}. They would end, because {directory}/{name} is a different file. Copy the agent's file there. "
         "If it has to change, add -e rotate_over_tasks=true, and Aurora starts the tasks again."

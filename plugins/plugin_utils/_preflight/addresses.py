@@ -17,7 +17,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems
 
 
 def home_addresses(variables):
-    """Return the variable that says where a machine's peers reach it, and the addresses it holds: one, or a list."""
+    """Return the name of the variable with the address at which peers reach a machine, and the valid addresses in it. It may hold one address or a list."""
     name = "cluster_address" if "cluster_address" in variables else "ansible_host"
     value = variables.get(name)
     if isinstance(value, Unresolved):
@@ -78,7 +78,7 @@ def check_addresses(hosts, groups, problems):
 
 
 def spare_addresses(variables, name, addresses):
-    """Yield what is wrong with several addresses of one family, of which a hosts file takes one for each name."""
+    """Yield a problem if a machine has several addresses of one family, because a hosts file takes only one for each name."""
     if variables.get("hosts_duplicates") == "warn" or "hosts_candidates" in variables:
         return
     for family, colon in (("IPv4", False), ("IPv6", True)):

@@ -7,23 +7,23 @@ from __future__ import annotations
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 
 TOP_GROUP = "aurora_cluster"
-# Machines that are nothing any more once aurora.cluster.resize has stopped what runs on them.
+# Machines that leave the cluster once aurora.cluster.resize has stopped their daemons.
 LEAVING_GROUP = "aurora_cluster_leaving"
-# One variable for all that need ZooKeeper, and with it the schedulers that its clients look for there.
+# One variable names an external ZooKeeper for all components. Clients also find the schedulers through it.
 FOREIGN_ZOOKEEPER = "aurora_cluster_zookeeper"
 
 
 class Unresolved:
-    """The value of a variable that has none before its role runs, and why."""
+    """A variable's value that cannot be resolved before its role runs, and the reason."""
 
     def __init__(self, reason="", unknown=(), encrypted=(), final=False):
-        self.reason = reason  # what Ansible says
+        self.reason = reason  # Ansible's error message
         self.unknown = list(unknown)  # names it refers to that nothing sets
         self.encrypted = list(encrypted)  # encrypted variables it refers to, or itself
-        self.final = final  # whether a role's defaults, facts and the like cannot give it a value
-        self.facts = []  # facts it refers to, which nobody has gathered
+        self.final = final  # whether it stays unresolved even with role defaults, facts and the like
+        self.facts = []  # facts it refers to that have not been gathered
         self.late = []  # names it refers to that only its role knows
-        self.known = []  # names that the unknown ones may have been meant to be
+        self.known = []  # candidates for what the unknown names were meant to be
 
 
 class Problems:
@@ -60,7 +60,7 @@ def disagreement(group, variable, values, problems):
 
 
 def as_int(value):
-    """Return the number a variable holds, or None where it holds none; role specs take numbers written as text."""
+    """Return a variable's value as an integer, or None if it is not an integer. Role specs accept numbers written as text."""
     if isinstance(value, bool):
         return None
     try:

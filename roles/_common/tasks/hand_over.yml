@@ -1,6 +1,5 @@
 ---
-# On all members at once, which stand still. Every one that gets the state had better have the same than nearly the same, so none keeps what
-# it had.
+# Runs on all members at the same time, while they are stopped. All members get the same copy of the state. None keeps its old data.
 - name: "Create a directory on the controller for the state: {{ _common_component }}"
   ansible.builtin.tempfile:
     state: directory

@@ -1,21 +1,21 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a job file says about its container, as the scheduler has it."""
+"""Convert the container of a job file to the scheduler's format."""
 
 import re
 from typing import Any
 
 
 class JobError(ValueError):
-    """The job makes no sense; the message says why."""
+    """The job is invalid; the message gives the reason."""
 
 
 def camel(data: dict[str, Any]) -> dict[str, Any]:
-    """duration_secs -> durationSecs"""
+    """Return the dictionary with its keys in camel case: duration_secs -> durationSecs."""
     return {re.sub(r"_(\w)", lambda match: match[1].upper(), name): value for name, value in data.items()}
 
 
 def container(given: dict[str, Any] | None) -> dict[str, Any]:
-    """Upstream has three ways to write one: Mesos(...), Docker(...), Container(docker=Docker(...))."""
+    """Return a container in the scheduler's format. Upstream accepts three forms: Mesos(...), Docker(...), Container(docker=Docker(...))."""
     given = given or {}
     docker = given.get("docker", given)
     if isinstance(docker.get("image"), str):

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The machines that a command line names, itself or in a file."""
+"""The machines that a command line names, directly or in a file."""
 
 import re
 
@@ -8,12 +8,12 @@ from .ends import BAD_PARAMETER, Exit
 
 
 def names(listed: str | None, filename: str | None) -> list[str]:
-    """Those of a list HOST,HOST or of a file with a host on each line or such a list, where # begins a comment."""
+    """Return the hosts of a list HOST,HOST or of a file. Each line of the file has a host or such a list, and # begins a comment."""
     if bool(filename) == bool(listed):
         raise Exit(BAD_PARAMETER, "Please specify either --filename or --hosts")
     try:
         lines = (read_text(filename) if filename else listed or "").split("\n")
-    except OSError as error:  # which names the file
+    except OSError as error:  # the error already names the file
         raise Exit(BAD_PARAMETER, f"No hosts: {error}") from None
     except ValueError as error:
         raise Exit(BAD_PARAMETER, f"No hosts: {filename}: {error}") from None
