@@ -66,19 +66,19 @@ def unreadable(component: str, seen: dict) -> str:
         return ""
     if re.match(r"(0\.)?[^.]*[*?\[]", wanted.rpartition(":")[2]):
         return (
-            f"aurora_scheduler_package_version is {wanted}, which may be a version that cannot read the data of {present}. Name its first two "
-            "numbers, as in 0.22.*"
+            f"aurora_scheduler_package_version ({wanted}) may match a version that cannot read data written by {present}. "
+            "Specify the major and minor version, such as 0.22.*"
         )
     if before >= [0, 21] > after:
         remedy = (
-            "Name 0.21 or a later one. To go back anyway, end all maintenance (aurora_admin host_activate), take a snapshot (aurora_admin "
-            "scheduler_snapshot), stop all schedulers, install the old version on them by hand, and run again."
+            "Use 0.21 or later. To downgrade anyway, take all hosts out of maintenance (aurora_admin host_activate), take a snapshot (aurora_admin "
+            "scheduler_snapshot), stop all schedulers, install the old version on them manually, and run this again."
         )
     elif before < [0, 19] and after >= [0, 20]:
-        remedy = "Go to 0.19 first, and take a snapshot there (aurora_admin scheduler_snapshot)."
+        remedy = "Upgrade to 0.19 first and take a snapshot with that version (aurora_admin scheduler_snapshot)."
     else:
         return ""
-    return f"{variable} would change {name} from {present} to {wanted}, which cannot read its data. {remedy}"
+    return f"{variable} would change {name} from {present} to {wanted}, which cannot read the existing data. {remedy}"
 
 
 def differences(seen: dict) -> list[str]:
@@ -120,7 +120,7 @@ def down(seen: dict) -> list[str]:
         if not daemon["active"]:
             found.append(f"{unit} is down")
         elif daemon.get("just_restarted"):
-            found.append(f"{unit} has just ended, and systemd started it again")
+            found.append(f"{unit} recently exited and was restarted by systemd")
         elif not daemon["enabled"]:
-            found.append(f"{unit} does not start at boot")
+            found.append(f"{unit} is not enabled at boot")
     return found

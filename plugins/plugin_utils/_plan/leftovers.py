@@ -14,11 +14,11 @@ def leftover_members(
     component: str, looks: dict[str, dict[str, dict]], group: list[str], there: dict[str, str], leaving: Collection[str]
 ) -> list[Row]:
     """Return a row for each leftover member. there: machine -> its units of the component. leaving: machines that have a row already."""
-    found = {host: f"{units} is still there" for host, units in there.items() if host not in leaving}
+    found = {host: f"still installed: {units}" for host, units in there.items() if host not in leaving}
     for host, seen in looks.get(component, {}).items():
         for name in re.findall(r"=(\S+)", (seen["settings"] or {}).get("members", "")):
             if name not in group and name not in leaving:
-                found.setdefault(name, f"named by the settings of {host}")
+                found.setdefault(name, f"still listed in the configuration on {host}")
     if component == "mesos_slave":
         looked_at = looks.get(component, {})
         names = {seen["wanted"].get("hostname") for seen in looked_at.values()}
@@ -48,18 +48,17 @@ def orphans(looks: dict[str, dict[str, dict]], groups: dict[str, list[str]]) -> 
     agents = [host for host, seen in looks.get("mesos_slave", {}).items() if seen["state"]]
     if anew("mesos_master") and agents:
         what = (
-            f"{', '.join(agents)}: these agents belong to masters that lost all state. The masters start without it, and will not know the jobs whose "
-            "tasks run there."
+            f"{', '.join(agents)}: these agents belong to masters that lost all state. "
+            "The masters will start empty and will have no record of the jobs running on these agents."
         )
     elif anew("zookeeper") and (hosts := _look_for(groups["zookeeper"], looks)):
         what = (
-            f"{', '.join(hosts)}: these machines use the ZooKeeper on {', '.join(groups['zookeeper'])}, which lost all its data. ZooKeeper starts "
-            "empty, so the jobs "
-            "that an embedded scheduler keeps there are lost too."
+            f"{', '.join(hosts)}: these machines use the ZooKeeper on {', '.join(groups['zookeeper'])}, which lost all its data. "
+            "ZooKeeper will start empty, so any jobs that an embedded scheduler stored in it are also lost."
         )
     else:
         return ""
-    return f"{what} If there is a backup, restore it as soon as this run has ended: aurora.cluster.restore."
+    return f"{what} If you have a backup, restore it with aurora.cluster.restore as soon as this run finishes."
 
 
 def _look_for(servers: list[str], looks: dict[str, dict[str, dict]]) -> list[str]:

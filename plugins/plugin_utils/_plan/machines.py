@@ -82,12 +82,12 @@ def row(host: str, seen: Mapping[str, Any], wish: Wish, controller: str) -> Row:
     does = ["update"] if updates or release or seen["interrupted"] else []
     if reboot:
         does.append("no reboot" if here else "reboot")
-        reasons += seen["reboot"] or ([] if reboots or release else ["a reboot was asked for"])
+        reasons += seen["reboot"] or ([] if reboots or release else ["reboot requested"])
     elif seen["daemons"]:
         does.append("restart")
     if seen["daemons"]:
         units = ", ".join(unit.partition(".")[0] for unit in seen["daemons"])
-        reasons.append(f"replaced files are used by {units}")
+        reasons.append(f"outdated files still in use by {units}")
     if seen["begun"] and not does:
         does.append("finish")
     return Row(host, ", ".join(does), "; ".join(reasons), reboot=reboot and not here, here=here)
@@ -114,15 +114,16 @@ def outages(hosts: Iterable[str], groups: Mapping[str, list[str]]) -> list[str]:
         group = groups.get(component) or []
         if {*group} & {*hosts} and not keeps_majority(group):
             found.setdefault(join_names(group), []).append(component)
-    accept = "To accept that, add -e update_machines_outage=true."
+    accept = "To accept the outage, add -e update_machines_outage=true."
     told = [
-        f"{host} is the only Mesos agent. If it reboots, its tasks wait until it is back. {accept}" for host in alone
+        f"{host} is the only Mesos agent. If it reboots, its tasks will be down until it is back up. {accept}"
+        for host in alone
     ]
     if found:
         where = "; ".join(f"{', '.join(components)} on {names}" for names, components in found.items())
         told.append(
-            f"These components have too few members to do without one: {where}. While their machines are updated, running tasks go on, but nobody can "
-            f"start or change jobs, and lost tasks are not replaced. {accept}"
+            f"These components will lose quorum if one member goes down: {where}. While their machines are being updated, existing tasks will keep running, "
+            f"but jobs cannot be started or changed and lost tasks will not be replaced. {accept}"
         )
     return told
 
@@ -140,13 +141,13 @@ def notes(looks: Mapping[str, Mapping[str, Any]], rows: list[Row], controller: s
     found = []
     if containers := [row.host for row in rows if row.turn and looks[row.host]["container"]]:
         found.append(
-            f"Containers: {join_names(containers)}. They share the kernel of their host. A reboot only restarts the container, so update the host itself too."
+            f"Containers: {join_names(containers)}. Containers share the host's kernel and a reboot restarts only the container, so update the host as well."
         )
     if held := sorted({name for seen in looks.values() for name in seen["held"]}):
-        found.append(f"Held back, so not updated: {', '.join(held)}.")
+        found.append(f"Packages on hold (not updated): {', '.join(held)}.")
     if here := [row.host for row in rows if "no reboot" in row.does]:
         found.append(
-            f"This playbook runs on {here[0]}, which therefore does not reboot. Drain and reboot it yourself after this run, then run this again."
+            f"{here[0]} will not be rebooted because this playbook is running on it. Drain and reboot it manually afterwards, then run this again."
         )
     return found
 
@@ -159,7 +160,7 @@ def table(rows: list[Row]) -> list[str]:
     lines = [(join_names(hosts), does, why) for (_turn, does, why), hosts in found.items()]
     busy = sum(bool(each.turn) for each in rows)
     return [
-        *aligned([("MACHINE", "DOES", "WHY"), *lines]),
+        *aligned([("MACHINE", "ACTION", "WHY"), *lines]),
         f"{_count(len(rows), 'machine')}: {busy} to update, restart or reboot.",
     ]
 

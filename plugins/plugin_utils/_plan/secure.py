@@ -51,26 +51,24 @@ def obstacle(marks: Collection[Mark], level: str, secrets: str, directory: str) 
     highest = max((mark.level for mark in marks), key=LEVELS.index)
     if LEVELS.index(level) < LEVELS.index(highest):
         return (
-            f"aurora_cluster_security would go from {highest} back to {level}, which would open a cluster that relies on being closed. "
-            f"Set it to {highest} again."
+            f"Cannot lower aurora_cluster_security from {highest} to {level}: this would expose a cluster that relies on that protection. "
+            f"Set it back to {highest}."
         )
     if [mark for mark in marks if mark.step and mark.level != level]:
         return (
-            f"The cluster is half way to {highest}, and the members that have reached it do not accept {level} yet. Set aurora_cluster_security "
-            f"to {highest}, run this again, and change to {level} after that."
+            f"The switch to {highest} is incomplete, and the members that have already switched do not accept {level} yet. "
+            f"Set aurora_cluster_security to {highest}, run this again, and then change it to {level}."
         )
     there = wanted(level, secrets)
     if [mark for mark in marks if mark.authority not in (None, there.authority)]:
         return (
-            f"{directory}/ca.crt (aurora_cluster_secrets_directory) is not the certificate authority of this cluster. Machines that trust one do not "
-            "trust the other. "
-            "Restore the right file. To replace it, run aurora.cluster.rotate first."
+            f"{directory}/ca.crt (aurora_cluster_secrets_directory) is not this cluster's CA certificate, and machines with different CAs do not trust each "
+            "other. Restore the original file. To replace the CA, run aurora.cluster.rotate first."
         )
     if [mark for mark in marks if mark.secrets not in ("", there.secrets)]:
         return (
-            f"The passwords in {directory} (aurora_cluster_secrets_directory) and in aurora_cluster_secrets are not those of this cluster, and "
-            "nobody can log in without the right ones. Restore those. To change them, run aurora.cluster.rotate first, with "
-            f"aurora_cluster_security: {highest}."
+            f"The passwords in {directory} (aurora_cluster_secrets_directory) and in aurora_cluster_secrets do not match the deployed passwords, so logins "
+            f"would fail. Restore the original passwords. To change them, first run aurora.cluster.rotate with aurora_cluster_security: {highest}."
         )
     return ""
 
@@ -79,15 +77,19 @@ def unsettled(marks: Collection[Mark], level: str) -> str:
     """Return why the passwords of a cluster with these marks cannot be changed; "" if they can."""
     if level != "none" and {(mark.level, mark.step) for mark in marks} == {(level, None)}:
         return ""
-    why = "that level has no passwords" if level == "none" else "not every daemon is secured like that"
-    return f"aurora_cluster_security is {level}, and {why}. Put it back to what it was, or run aurora.cluster.secure first."
+    why = (
+        "there are no passwords to change at that level"
+        if level == "none"
+        else "not all daemons are running at that level"
+    )
+    return f"aurora_cluster_security is {level}, but {why}. Revert the setting, or run aurora.cluster.secure first."
 
 
 def ending(differs: Mapping[str, str], directory: str) -> list[str]:
     """Return a message for each changed file of an agent that would end its running tasks."""
     return [
-        f"Running tasks recognize their agent by {path}. They would end, because {directory}/{name} is a different file. Copy the agent's file there. "
-        "If it has to change, add -e rotate_over_tasks=true, and Aurora starts the tasks again."
+        f"Running tasks use {path} to authenticate with their agent and would be killed, because {directory}/{name} differs from it. "
+        f"Copy the file from the agent to {directory}/{name}. If the change is intended, add -e rotate_over_tasks=true; Aurora will restart the tasks."
         for path, name in ((EXECUTORS, "executors"), (AUTHORITY, "ca.crt"))
         if differs.get(path) == "content"
     ]

@@ -90,7 +90,9 @@ def test_an_outage_has_to_be_accepted():
 def test_the_tasks_of_a_single_agent_have_nowhere_to_go():
     groups = {**GROUPS, "mesos_slave": ["agent1"]}
     [refusal] = plan({"agent1": seen(updates=[UPDATE])}, groups=groups)["refusals"]
-    assert refusal.startswith("agent1 is the only Mesos agent. If it reboots, its tasks wait until it is back.")
+    assert refusal.startswith(
+        "agent1 is the only Mesos agent. If it reboots, its tasks will be down until it is back up."
+    )
     assert plan({"agent1": seen(updates=[UPDATE])}, groups=groups, outage=True)["refusals"] == []
 
 
@@ -118,5 +120,5 @@ def test_the_table_tells_containers_held_packages_and_the_controller():
     said = "\n".join(plan(looks)["table"])
     assert "1 update, 1 for security (libssl3)" in said
     assert "Containers: agent1." in said
-    assert "Held back, so not updated: zookeeper." in said
-    assert "This playbook runs on core1" in said
+    assert "Packages on hold (not updated): zookeeper." in said
+    assert "core1 will not be rebooted because this playbook is running on it" in said

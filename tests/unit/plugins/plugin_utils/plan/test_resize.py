@@ -102,8 +102,8 @@ def test_whoever_stays_is_needed_healthy_while_the_count_changes():
 
 def test_a_dead_member_is_replaced_once_a_person_says_that_it_is_gone():
     refused = turns("zookeeper", "abc", "abd", unseen="c")["refused"]
-    assert "3 members belong to the ensemble, and the inventory has only a, b" in refused
-    assert "Put c into the group aurora_cluster_leaving" in refused
+    assert "The ensemble has 3 members, but the inventory lists only a, b" in refused
+    assert "Add c to the group aurora_cluster_leaving" in refused
     assert "-e resize_gone=true" in refused
     assert turns("zookeeper", "abc", "abd", unseen="c", gone=True) == {"a": "roll", "b": "roll", "d": "start", "c": ""}
     # Masters count three as before, so those that stay need not restart.
@@ -119,17 +119,14 @@ def test_a_machine_with_another_name_is_the_member_that_it_was():
     assert {row["host"]: row["turn"] for row in rows} == {"a": "roll", "b": "roll", "x": "roll", "c": ""}
     looks["x"]["member"] = "120"  # another machine
     rows = states.plan({"zookeeper": looks}, {"zookeeper": list("abx")}, "resize")
-    assert "Put c into the group aurora_cluster_leaving" in rows[0]["reason"]
+    assert "Add c to the group aurora_cluster_leaving" in rows[0]["reason"]
 
 
 @pytest.mark.parametrize("component", ["zookeeper", "mesos_master", "aurora_scheduler"])
 def test_the_only_member_moves_by_three(component):
     """The message names a way, and each step of it is one that a run takes."""
     said = turns(component, "a", "b")["refused"]
-    assert (
-        f"first put two others besides a into the group {component}, then take out the members that should leave"
-        in said
-    )
+    assert f"first add two more machines to the group {component} alongside a, then remove the old members" in said
     assert turns(component, "a", "abc") == dict.fromkeys("abc", "still")
     assert turns(component, "abc", "b") == {"b": "still", "a": "leave", "c": "leave"}
 
@@ -137,11 +134,11 @@ def test_the_only_member_moves_by_three(component):
 @pytest.mark.parametrize(
     ("before", "after", "ill", "said"),
     [
-        ("abc", "def", "", "None of a, b, c would stay, so the leader would have no successor"),
-        ("abc", "", "", "None of a, b, c would stay, so the leader would have no successor"),
-        ("abc", "abcde", "b", "b, which should stay, is unhealthy (it knows no leader)"),
-        ("abc", "abcdefg", "", "a, b, c would not be a majority of 7 members. Go to 5 first"),
-        ("abcde", "abx", "", "a, b would not be a majority of the 5 members that the ensemble has now"),
+        ("abc", "def", "", "remove every current member (a, b, c), leaving no successor for the leader"),
+        ("abc", "", "", "remove every current member (a, b, c), leaving no successor for the leader"),
+        ("abc", "abcde", "b", "Remaining member b is unhealthy (it knows no leader)"),
+        ("abc", "abcdefg", "", "(a, b, c) would not form a majority of 7. Resize to 5 members first"),
+        ("abcde", "abx", "", "(a, b) would not form a majority of the current 5"),
     ],
 )
 def test_what_would_break_a_majority_is_refused(before, after, ill, said):

@@ -111,8 +111,8 @@ def again(ensemble: Ensemble, before: str, after: str) -> None:
     """Run the same command, and first do what it asks for if it is refused."""
     refused = " ".join(row["reason"] for row in ensemble.plan(after, "resize") if row["state"] == "refused")
     if refused:
-        assert "ix that with aurora.cluster.site, and run this again." in refused
-        list(ensemble.run(before if "Put the group back" in refused else after, ""))
+        assert "epair the member with aurora.cluster.site, and run this again." in refused
+        list(ensemble.run(before if "Revert the group change" in refused else after, ""))
     list(ensemble.run(after))
 
 

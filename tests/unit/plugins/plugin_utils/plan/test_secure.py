@@ -62,15 +62,15 @@ def test_the_steps_that_are_left(deployed, expected):
         (
             "tls with the secrets new_other",
             "tls",
-            "/here/ca.crt (aurora_cluster_secrets_directory) is not the certificate authority",
+            "/here/ca.crt (aurora_cluster_secrets_directory) is not this cluster's CA certificate",
         ),
-        (NEW, "authentication", "from tls back to authentication"),
-        (f"{FORMER} (step switch from none)", "tls", "half way to authentication"),
+        (NEW, "authentication", "Cannot lower aurora_cluster_security from tls to authentication"),
+        (f"{FORMER} (step switch from none)", "tls", "The switch to authentication is incomplete"),
         (f"{FORMER} (step accept from none)", "authentication", ""),
         (
             "tls with the secrets lost",
             "tls",
-            "/here (aurora_cluster_secrets_directory) and in aurora_cluster_secrets are not those",
+            "/here (aurora_cluster_secrets_directory) and in aurora_cluster_secrets do not match",
         ),
     ],
 )
@@ -133,7 +133,7 @@ def test_tasks_would_end_where_they_trust_another_authority_than_their_agent():
         {"one": {"ansible_facts": {"aurora_cluster_mesos_slave": agent}}}, ["one"], "tls", "new_other", "/here"
     )
     assert (found["unsettled"], found["to_do"]) == ([], True)
-    assert "/here/ca.crt is a different file" in found["ending"][0]
+    assert "/here/ca.crt differs from it" in found["ending"][0]
 
 
 def test_agents_cannot_be_drained_without_masters():

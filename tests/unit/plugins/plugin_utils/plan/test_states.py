@@ -81,8 +81,8 @@ def test_new_zookeeper_servers_beside_one_that_has_the_data_are_refused():
     looks = {"a": member("zookeeper", "standalone", settings=ONE), "b": fresh("zookeeper"), "c": fresh("zookeeper")}
     assert {state for state, _turn in rows("zookeeper", **looks).values()} == {"refused"}
     said = reason("zookeeper", **looks)
-    assert "the group zookeeper would change members from nothing to 1=a 2=b 3=c" in said
-    assert "is new beside a, where the state is" in said
+    assert "the group zookeeper would change members from (none) to 1=a 2=b 3=c" in said
+    assert "cannot add a new member while changes to the existing members (a) are refused" in said
     for item in looks["a"]["wanted"]["identity"]:
         item["none"] = "a alone"
     assert "would change members from a alone to 1=a 2=b 3=c" in reason("zookeeper", **looks)
@@ -105,7 +105,7 @@ def test_members_that_lost_their_state_are_as_new_ones():
     lost = member("zookeeper", state=False, unit_active=False)
     looks = {"a": member("zookeeper", "leader"), "b": member("zookeeper"), "c": lost}
     assert rows("zookeeper", **looks)["c"] == ("start", "join")
-    assert "is down; joins a, b" in reason("zookeeper", **looks)
+    assert "is down; will join a, b" in reason("zookeeper", **looks)
     looks["b"] = lost
     assert rows("zookeeper", **looks) == {"a": ("same", ""), "b": ("refused", ""), "c": ("refused", "")}
 
@@ -136,7 +136,7 @@ def test_a_first_deployment_that_was_cut_off_goes_on():
 @pytest.mark.parametrize("component", states.ENSEMBLES)
 def test_a_new_member_is_refused_where_nobody_looked_at_the_others(component):
     assert rows(component, c=fresh(component)) == {"c": ("refused", "")}
-    assert "has not looked at a, b" in reason(component, c=fresh(component))
+    assert "did not inspect a, b" in reason(component, c=fresh(component))
     assert rows("mesos_slave", c=fresh("mesos_slave")) == {"c": ("new", "start")}
 
 
@@ -154,14 +154,14 @@ def test_nobody_joins_while_one_that_left_the_group_may_vote(component):
         "c": "refused",
         "old": "left",
     }
-    assert "old is still a member, but no longer in the group" in found["c"]["reason"]
+    assert "the ensemble still includes old (no longer in the group)" in found["c"]["reason"]
     assert "run aurora.cluster.resize" in found["c"]["reason"]
     # Its machine is not in the inventory, but the others see it.
     looks["a"]["answer"]["replicas"] = 2
     assert rows(component, **looks)["c"] == ("new", "join")
     looks["a"]["answer"]["replicas"] = 3
     assert rows(component, **looks)["c"] == ("refused", "")
-    assert "3 members run already, and the group has only a, b of them" in reason(component, **looks)
+    assert "3 members are already running, of which the group lists only a, b" in reason(component, **looks)
 
 
 def test_a_member_that_left_is_named():
@@ -180,7 +180,7 @@ def test_a_member_that_left_is_named():
         (row["component"], row["host"]): row["reason"] for row in states.plan(looks, groups) if row["state"] == "left"
     }
     assert left == {
-        ("zookeeper", "gone"): "named by the settings of a",
+        ("zookeeper", "gone"): "still listed in the configuration on a",
         ("mesos_slave", "old"): "registered with the leading master",
     }
     looks["aurora_scheduler"] = {}
@@ -230,10 +230,10 @@ def test_the_table_and_its_totals():
 @pytest.mark.parametrize(
     ("reason", "said"),
     [
-        ("from nothing to tls with the secrets a9729982_100170a1. Members", "from nothing to tls. Members"),
+        ("from (none) to tls with the secrets a9729982_100170a1. Members", "from (none) to tls. Members"),
         (
             "from tls with the secrets a1_b2 (step accept from none) to tls with the secrets c3_b2. Members",
-            "from tls to tls with other passwords. Members",
+            "from tls to tls with different passwords. Members",
         ),
     ],
 )
@@ -268,15 +268,15 @@ def test_a_refusal_says_where_and_why():
 @pytest.mark.parametrize(
     ("present", "wanted", "said"),
     [
-        ("0.22.0+embedded10", "0.20.0-1", "Name 0.21 or a later one."),
-        ("0.18.1-1", "0.22.0", "Go to 0.19 first"),
+        ("0.22.0+embedded10", "0.20.0-1", "Use 0.21 or later."),
+        ("0.18.1-1", "0.22.0", "Upgrade to 0.19 first"),
         ("0.22.0+embedded10", "0.22.0+embedded4", ""),
         ("0.22.0+embedded10", "0.*", ""),
         ("0.20.0-1", "0.19.1-1", ""),
         ("0.19.1-1", "0.22.0+embedded10", ""),
         ("0.19.1-1", "0.22.*", ""),
-        ("0.18.1-1", "0.2*", "Name its first two numbers"),
-        ("0.18.1-1", "1:[0-9].22.0", "Name its first two numbers"),
+        ("0.18.1-1", "0.2*", "Specify the major and minor version"),
+        ("0.18.1-1", "1:[0-9].22.0", "Specify the major and minor version"),
         ("", "0.22.0", ""),
     ],
 )

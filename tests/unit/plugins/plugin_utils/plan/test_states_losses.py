@@ -17,7 +17,7 @@ def test_an_ensemble_that_moves_to_another_machine_does_not_begin_empty_there(co
     plan = states.plan(looks, {component: ["b"], "mesos_slave": ["old"]})
     found = [row for row in plan if row["component"] == component]
     assert [(row["host"], row["state"]) for row in found] == [("b", "refused"), ("old", "left")]
-    assert "old is still a member, but no longer in the group" in found[0]["reason"]
+    assert "the ensemble still includes old (no longer in the group)" in found[0]["reason"]
 
 
 @pytest.mark.parametrize(("component", "number"), [("zookeeper", ""), ("aurora_scheduler", "")])
@@ -25,7 +25,7 @@ def test_a_disk_that_is_not_mounted_is_no_new_cluster(component, number):
     lost = member(component, state=False, member=number, unit_active=False)
     looks = dict.fromkeys(GROUP, lost)
     assert set(rows(component, **looks).values()) == {("refused", "")}
-    assert "its data is missing from /data. Mount the disk" in reason(component, **looks)
+    assert "the data is missing from /data. Mount the data disk" in reason(component, **looks)
 
 
 def test_a_zookeeper_server_that_never_served_goes_on():
@@ -81,9 +81,9 @@ def test_other_ports_of_zookeeper_do_not_roll(deployed, refused):
     [
         (
             ["/data", "/log"],
-            "so all need the same number of directories: set zookeeper_data_log_dir for all of them, or for none",
+            "so all members need the same number of directories: set zookeeper_data_log_dir on all members or on none",
         ),
-        (["/data", "/data/log"], "/data/log lies in /data, so neither can be moved without the other"),
+        (["/data", "/data/log"], "/data/log is inside /data, so they cannot be moved separately"),
     ],
 )
 def test_state_is_copied_only_where_it_fits(directories, said):
