@@ -20,7 +20,7 @@ def in_words(left: dict[str, list[str]]) -> str:
     for agent, tasks in sorted(left.items()):
         names = ", ".join(sorted({*tasks})[:5]) + (", …" if len({*tasks}) > 5 else "")
         said.append(
-            f"{agent}: {len(tasks)} task{'s'[: len(tasks) != 1]} left ({names})" if tasks else f"{agent}: no task left"
+            f"{agent}: {len(tasks)} task{'s'[: len(tasks) != 1]} left ({names})" if tasks else f"{agent}: no tasks left"
         )
     return "; ".join(said)
 
@@ -37,7 +37,7 @@ class ActionModule(Action):
             waited = time.monotonic() - began
             if answer.pop("absent", False) and time.monotonic() - led < TAKING_OVER:
                 if said != (said := answer["msg"]):
-                    Display().display(f"{waited:4.0f} s: {said}. Asking again for up to {TAKING_OVER} s")
+                    Display().display(f"{waited:4.0f} s: {said}. Retrying for up to {TAKING_OVER} s")
                 time.sleep(PAUSE)
                 continue
             led = time.monotonic()
@@ -54,8 +54,10 @@ class ActionModule(Action):
             if waited > timeout:
                 result.update(
                     failed=True,
-                    msg=f"Not drained within {timeout} s. {in_words(answer['left'])}. Draining continues: run the same command again to keep waiting, "
-                    "or cancel it with aurora.cluster.undrain.",
+                    msg=(
+                        f"Timed out after {timeout} s waiting for the drain to finish. {in_words(answer['left'])}. The drain is still in progress: "
+                        "run the same command again to keep waiting, or cancel it with aurora.cluster.undrain."
+                    ),
                 )
                 break
             if answer["left"] and said != (said := in_words(answer["left"])):

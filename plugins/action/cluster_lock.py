@@ -64,8 +64,8 @@ def sentence(run: dict) -> str:
     if not run:
         return ""
     return (
-        f"{run['who']} has been changing this cluster since {run['since']} ({run['playbook']}, process {run['pid']}). Wait until that run "
-        "has ended, then run this again. If it was interrupted, take over with -e aurora_cluster_take_over=true."
+        f"{run['who']} has been changing this cluster since {run['since']} ({run['playbook']}, process {run['pid']}). "
+        "Wait for that run to finish, then run this again. If it was interrupted, take over the lock with -e aurora_cluster_take_over=true."
     )
 
 

@@ -16,6 +16,6 @@ class ActionModule(Action):
     def run(self, tmp: str | None = None, task_vars: Mapping | None = None) -> dict[str, object]:
         result = super().run(tmp, task_vars)
         host = (task_vars or {}).get("inventory_hostname")
-        with progress(f"{host}: waiting until {self._task.args.get('daemon')} is healthy", at_once=False):
+        with progress(f"{host}: waiting for {self._task.args.get('daemon')} to become healthy", at_once=False):
             result.update(self._execute_module(task_vars=task_vars))
         return result

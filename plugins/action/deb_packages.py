@@ -146,10 +146,10 @@ def remedy(why: str) -> str:
     """Return what helps on the machine: the command that takes away a package of the same files, or nothing in particular."""
     if shared := SHARED_FILE.search(why):
         return (
-            f"The packages {shared['new']} and {shared['old']} both contain {shared['file']}, so a machine can have only one of them. Run "
-            f"`apt-get remove {shared['old']}` there"
+            f"The packages {shared['new']} and {shared['old']} both contain {shared['file']}, so they cannot be installed together. Run "
+            f"`apt-get remove {shared['old']}` on the machine"
         )
-    return "Correct that on the machine"
+    return "Fix the problem on the machine"
 
 
 def failure(why: str) -> AnsibleActionFail:
@@ -257,7 +257,7 @@ class ActionModule(Action):
         simulated = self._apt_get(given, task_vars, "--simulate", *(f"{package}-" for package in replaced))
         if others := sorted(set(re.findall(r"^Remv (\S+)", simulated, re.MULTILINE)) - set(replaced)):
             raise AnsibleActionFail(
-                f"{' and '.join(replaced)} would have to be removed, and {' and '.join(others)} would go with it",
+                f"{' and '.join(replaced)} must be removed, which would also remove {' and '.join(others)}",
                 result={"elsewhere": False, "remedy": f"Remove {' and '.join(others)} first, or keep the old package"},
             )
         self._shell(f"dpkg --remove --force-depends {shlex.join(replaced)}")

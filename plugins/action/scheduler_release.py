@@ -22,12 +22,12 @@ def obstacle(release: _releases.Release, reason: str) -> str:
     there = release.path.exists()
     source = release.path if there else _releases.without_login(release.url)
     return (
-        f"There is no package of Aurora's scheduler {release.release}. {source}: {reason}.\n"
-        "You can do one of these:\n"
-        f"- {'Replace' if there else 'Download'} the file by hand, and put it there: {release.path}\n"
-        "- Name a mirror in aurora_scheduler_release_url, or a proxy of this computer in the environment variable https_proxy.\n"
-        "- Leave aurora_scheduler_release out, and name your own package (aurora_scheduler_package_source) or build (aurora_scheduler_archive_url).\n"
-        "- Leave out all of them to get the embedded scheduler, which is for trials."
+        f"Cannot get the package for Aurora scheduler {release.release}. {source}: {reason}.\n"
+        "Do one of the following:\n"
+        f"- Download the file manually and {'replace' if there else 'save it as'} {release.path}\n"
+        "- Set aurora_scheduler_release_url to a mirror, or set the https_proxy environment variable on the controller.\n"
+        "- Unset aurora_scheduler_release and specify your own package (aurora_scheduler_package_source) or build (aurora_scheduler_archive_url).\n"
+        "- Unset all of these variables to use the embedded scheduler, which is intended for evaluation."
     )
 
 
@@ -44,7 +44,7 @@ class ActionModule(Action):
             raise AnsibleActionFail(obstacle(release, str(error))) from None
         except OSError as error:
             raise AnsibleActionFail(
-                f"The package of Aurora's scheduler {release.release} cannot be saved on this computer. {error.filename or release.path}: {error.strerror}. "
-                "Correct that, or name another directory in aurora_scheduler_release_directory."
+                f"Cannot save the package for Aurora scheduler {release.release} on the controller. {error.filename or release.path}: {error.strerror}. "
+                "Fix the error, or set aurora_scheduler_release_directory to a different directory."
             ) from None
         return {**result, "changed": kept.new, "path": kept.path, "checksum": kept.checksum}

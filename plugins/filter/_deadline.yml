@@ -3,7 +3,7 @@
 DOCUMENTATION:
   name: _deadline
   author: The aurora.cluster authors
-  short_description: The next time at which a clock shows a time of day
+  short_description: The next occurrence of a time of day
   description: [Internal to this collection.]
   options:
     _input:
@@ -13,5 +13,5 @@ DOCUMENTATION:
 EXAMPLES: ""
 RETURN:
   _value:
-    description: The time in the form of ISO 8601.
+    description: The time in ISO 8601 format.
     type: str

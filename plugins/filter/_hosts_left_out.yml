@@ -13,5 +13,5 @@ DOCUMENTATION:
 EXAMPLES: ""
 RETURN:
   _value:
-    description: Machine of this run to the machines whose hosts files it writes.
+    description: Maps each machine in this run to the machines whose hosts files it writes.
     type: dict

@@ -3,7 +3,7 @@
 DOCUMENTATION:
   name: _monitored_on
   author: The aurora.cluster authors
-  short_description: The machines that have the monitoring
+  short_description: The machines on which monitoring is installed
   description: [Internal to this collection.]
   positional: groups
   options:

@@ -24,7 +24,7 @@ def build_problems(directory: str, kept: dict[str, dict[str, str]]) -> list[str]
         )
         for product, entry in kept.items()
     )
-    return [f"{product} is {problem}" for product, problem in found if problem]
+    return [f"the {product} archive is {problem}" for product, problem in found if problem]
 
 
 def given_for_this_run(pattern: str) -> list[str]:

@@ -7,17 +7,17 @@ DOCUMENTATION = r"""
 name: cluster_problems
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.1.0
-short_description: Tell what is wrong with an inventory before any machine is touched
+short_description: Find problems in an inventory before any machine is changed
 description:
-  - Looks at the whole inventory, whatever C(--limit) says, and at the package files on the controller.
+  - Checks the whole inventory, regardless of C(--limit), and the package files on the controller.
   - Only the play's machines are checked for versions that contradict each other.
-  - It finds empty groups, even ensembles, shared and missing addresses, bad or missing C(zookeeper_id), quorums that are no
-    majority, members that disagree on what they share, ports that two components of a host share, misspelt variables and names
+  - It finds empty groups, even-sized ensembles, duplicate and missing addresses, invalid or missing C(zookeeper_id), quorums that are not a
+    majority, members with conflicting shared settings, ports that two components of a host share, misspelt variables and names
     in templates, encrypted variables without a password, values of the wrong type, unknown or malformed flags in
     C(<role>_options), values with which Mesos would not start, and packages that are missing, do not match their version or
     checksum, or are wanted in two versions on one host.
-  - It also finds an ansible-core that is too old, and tags that nothing has.
-  - A variable that begins with a role's name and is not the role's is worth a warning, because it may be the user's own.
+  - It also finds an ansible-core that is too old, and tags that match no task.
+  - An unknown variable that starts with a role's name causes only a warning, because it may be user-defined.
 positional: _input, groups
 options:
   _input:

@@ -5,7 +5,7 @@ DOCUMENTATION:
   version_added: 0.2.0
   short_description: What the playbook status shows
   description:
-    - Combines the answers of the machines to C(playbooks/status.yml).
+    - Combines the results that C(playbooks/status.yml) collects from the machines.
   positional: hostvars, backups
   options:
     _input:

@@ -3,9 +3,9 @@ DOCUMENTATION:
   name: drill
   author: The aurora.cluster authors
   version_added: 0.2.0
-  short_description: Where and how a failure of the playbook drill happens
+  short_description: Where and how the drill playbook injects a failure
   description:
-    - Chooses machines by the present leader and by the agent with the most tasks. The filter itself makes nothing fail.
+    - Selects machines based on the current leader and the agent with the most tasks. The filter itself does not inject the failure.
   positional: state, groups, hostvars
   options:
     _input:

@@ -21,11 +21,11 @@ DOCUMENTATION = r"""
   name: hosts_here
   author: The aurora.cluster authors
   version_added: 0.2.0
-  short_description: Name the hosts of the inventory that are this computer
+  short_description: List the inventory hosts that are the controller itself
   description:
-    - A host is this computer if it is connected to locally, if C(ansible_host) is an address of this computer or its own
-      name with the usual port of ssh, or if its hosts file was written in this run, by the role C(hosts), and the machine it was
-      written on is this one. A host with another port counts as a machine to which the port is forwarded.
+    - A host is the controller if it uses a local connection, if C(ansible_host) is an address or the name of the controller and the SSH port
+      is 22, or if the role C(hosts) wrote its hosts file on the controller during this run.
+    - A host with a different SSH port is treated as a separate machine behind a forwarded port.
   positional: _input, hostvars
   options:
     _input:
@@ -45,7 +45,7 @@ here: "{{ groups['aurora_cluster'] | aurora.cluster.hosts_here(hostvars) }}"
 
 RETURN = r"""
   _value:
-    description: The names of the hosts that are this computer.
+    description: The names of the hosts that are the controller.
     type: list
     elements: str
 """

@@ -8,7 +8,7 @@ DOCUMENTATION:
     - Returns the name of the network interface that the set's machines are attached to. It fits the kernel's limit of 15 characters.
   options:
     _input:
-      description: The set's name, small letters, digits and inner hyphens, at most 20 characters.
+      description: The name of the set. Lowercase letters, digits and inner hyphens, at most 20 characters.
       type: str
       required: true
 EXAMPLES: |

@@ -19,8 +19,8 @@ PARTS = ("", "-updates", "-security")
 def _checked(name: object) -> str:
     if not isinstance(name, str) or not re.fullmatch(r"[a-z]([a-z0-9-]{0,18}[a-z0-9])?", name):
         raise AnsibleError(
-            f"instances_local_cluster is {name!r}. The name of a set of machines consists of lowercase letters, digits and "
-            "inner hyphens, begins with a letter and has at most 20 characters."
+            f"Invalid instances_local_cluster {name!r}: the name may contain only lowercase letters, digits and hyphens, must start with a letter, must not "
+            "end with a hyphen, and is limited to 20 characters."
         )
     return str(name)
 
@@ -49,7 +49,7 @@ def _without_list(uri: str) -> str:
     for line in Path(path).read_text(encoding="utf-8").splitlines():
         if line.strip() and not line.startswith("#"):
             return line.split()[0]
-    raise AnsibleError(f"The list of mirrors {path}, named by this computer's apt sources, is empty.")
+    raise AnsibleError(f"The mirror list {path}, referenced by this computer's apt sources, is empty.")
 
 
 def local_apt_sources(targets: list[str], release: str) -> list[dict[str, object]]:
@@ -64,14 +64,14 @@ def local_apt_sources(targets: list[str], release: str) -> list[dict[str, object
                 components.append(component)
     if not any(suite == release for _uri, suite in found):
         raise AnsibleError(
-            "This computer's apt sources name no Debian archive. Add one to /etc/apt/sources.list.d and run apt-get update."
+            "No Debian package repository found in this computer's apt sources. Add one to /etc/apt/sources.list.d and run apt-get update."
         )
     sources = []
     for (uri, suite), components in found.items():
         parts = urlsplit(uri)
         if parts.scheme not in ("http", "https"):
             raise AnsibleError(
-                f"This computer's apt sources name {uri}, and the package cache reads only http and https."
+                f"This computer's apt sources include {uri}, but the package cache supports only HTTP and HTTPS."
             )
         plain = parts._replace(scheme="http").geturl()
         sources.append({"uri": plain, "upstream": uri, "suite": suite, "components": components})

@@ -66,7 +66,7 @@ def deadline(until: str, now: str) -> str:
     found = re.fullmatch(r"([01]?\d|2[0-3]):([0-5]\d)", until.strip())
     if not found:
         raise AnsibleError(
-            f"Nothing has been changed. update_machines_until is {until}. Set it to a time such as '05:00', in quotes."
+            f"Nothing has been changed. update_machines_until ({until}) is not a valid time. Use a quoted HH:MM value such as '05:00'."
         )
     begin = datetime.fromisoformat(now)
     end = begin.replace(hour=int(found[1]), minute=int(found[2]), second=0, microsecond=0)

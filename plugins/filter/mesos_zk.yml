@@ -6,7 +6,7 @@ DOCUMENTATION:
   short_description: Where the Mesos masters elect their leader
   description:
     - Returns the ZooKeeper URL at which the masters can be found. It is C(mesos_master_zk) if that is set, otherwise
-      the node C(/mesos) of the group C(zookeeper).
+      the znode C(/mesos) of the group C(zookeeper).
   positional: hostvars
   options:
     _input:

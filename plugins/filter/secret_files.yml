@@ -9,7 +9,7 @@ DOCUMENTATION:
   positional: _input, group
   options:
     _input:
-      description: Name of the file to its text.
+      description: Maps each file name to its contents.
       type: dict
       required: true
     group:

@@ -3,7 +3,7 @@ DOCUMENTATION:
   name: zk_url
   author: The aurora.cluster authors
   version_added: 0.1.0
-  short_description: The zk:// URL of a node in a ZooKeeper ensemble
+  short_description: The zk:// URL of a znode in a ZooKeeper ensemble
   description:
     - Turns the members of an inventory group into the URL that C(--zk) and C(--master) of Mesos and Aurora expect.
   positional: path, hostvars, port
@@ -14,7 +14,7 @@ DOCUMENTATION:
       elements: str
       required: true
     path:
-      description: The node, with a leading slash and no trailing one.
+      description: The znode, with a leading slash and no trailing slash.
       type: str
       required: true
     hostvars:

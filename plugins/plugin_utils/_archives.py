@@ -43,7 +43,7 @@ def layout_problem(path: str, prefixes: list[str], variables: dict) -> str:
     try:
         files = held(path)
     except (tarfile.TarError, EOFError, OSError) as error:
-        return f"{path}, which is not a tarball ({error}): name a tarball, or pack it again"
+        return f"{path}, which is not a tarball ({error}): specify a valid tarball, or rebuild the archive"
     if files is None:
         return ""
     wanted = {file: variable for prefix in prefixes for file, variable in LAYOUTS.get(prefix, {}).items()}
@@ -58,7 +58,7 @@ def layout_problem(path: str, prefixes: list[str], variables: dict) -> str:
     names = [file.replace("[_.]", "_") for file in missing]
     places = [variable for variable in missing.values() if variable]
     return (
-        f"{path}, which has no {' and no '.join(names)} below its topmost directory: pack it again with all files"
+        f"{path}, which is missing {' and '.join(names)} under its top-level directory: rebuild the archive with all required files"
         f"{', or set ' + ' and '.join(places) if places else ''}"
     )
 

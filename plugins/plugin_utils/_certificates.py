@@ -46,9 +46,7 @@ def _blocks(data: bytes, kind: str) -> list[bytes]:
     """Return the blocks of a file whose name ends in a kind, without blanks at line ends."""
     text = text_of(data)
     if GLUED.search(text):
-        raise ValueError(
-            "a newline is missing between two certificates or keys: put each -----BEGIN on a line of its own"
-        )
+        raise ValueError("a newline is missing between two certificates or keys: put each -----BEGIN on its own line")
     found = [match[0] for match in BLOCK.finditer(text) if match[1].endswith(kind)]
     return ["\n".join(line.strip() for line in block.splitlines()).encode() + b"\n" for block in found]
 
@@ -66,24 +64,28 @@ def _load(load: Callable, block: bytes, *more: object):
         return load(block, *more)
     except ValueError:  # which speaks of Python
         raise ValueError(
-            "the text between -----BEGIN and -----END is damaged: copy the file again, without changes"
+            "the text between -----BEGIN and -----END is corrupt: copy the original file again without modifying it"
         ) from None
 
 
 def _refuse_exported(data: bytes) -> None:
     for beginning, name, command in EXPORTED:
         if beginning.match(data):
-            raise ValueError(f"it is {name}, and PEM is needed: openssl {command} -in FILE -out NEW && mv NEW FILE")
+            raise ValueError(
+                f"expected PEM, found {name}. Convert it with: openssl {command} -in FILE -out NEW && mv NEW FILE"
+            )
 
 
 def certificates(data: bytes) -> list[x509.Certificate]:
     """Return the certificates of a file, of which there is at least one."""
     found = [_load(x509.load_pem_x509_certificate, block) for block in _blocks(data, CERTIFICATE)]
     if not found and _is_der(data, x509.load_der_x509_certificate):
-        raise ValueError("it is DER, and PEM is needed: openssl x509 -inform DER -in FILE -out NEW && mv NEW FILE")
+        raise ValueError(
+            "expected PEM, found DER. Convert it with: openssl x509 -inform DER -in FILE -out NEW && mv NEW FILE"
+        )
     if not found:
         _refuse_exported(data)
-        raise ValueError("it has no certificate as PEM, which begins with -----BEGIN CERTIFICATE-----")
+        raise ValueError("no PEM certificate found (expected -----BEGIN CERTIFICATE-----)")
     return found
 
 
@@ -92,15 +94,17 @@ def key(data: bytes) -> PrivateKeyTypes:
     """Return the private key of a file, whatever else is in it."""
     found = _blocks(data, KEY)
     if not found and _is_der(data, lambda data: serialization.load_der_private_key(data, None)):
-        raise ValueError("it is DER, and PEM is needed: openssl pkey -inform DER -in FILE -out NEW && mv NEW FILE")
+        raise ValueError(
+            "expected PEM, found DER. Convert it with: openssl pkey -inform DER -in FILE -out NEW && mv NEW FILE"
+        )
     if not found:
         _refuse_exported(data)
-        raise ValueError("it has no private key as PEM, which begins with -----BEGIN PRIVATE KEY-----")
+        raise ValueError("no PEM private key found (expected -----BEGIN PRIVATE KEY-----)")
     try:
         return _load(serialization.load_pem_private_key, found[0], None)
     except TypeError:
         raise ValueError(
-            "it has a password, which the daemons do not have. Remove it: openssl pkey -in FILE -out NEW && mv NEW FILE"
+            "the daemons cannot use a passphrase-protected key. Remove the passphrase with: openssl pkey -in FILE -out NEW && mv NEW FILE"
         ) from None
 
 

@@ -29,7 +29,7 @@ class ComponentAction(Action):
         for option in options:
             if option in self._task.args:
                 tell(
-                    f"the option {option} of {self._task.action} has no use outside this collection",
+                    f"the option {option} of {self._task.action} is for internal use by this collection only",
                     Display().deprecated,
                 )
 

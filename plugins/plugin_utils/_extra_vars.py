@@ -29,14 +29,14 @@ def remedy(argument: str) -> str:
             name, value = assignment.groups()
             meant[name] = unquote(value)
         elif not meant:
-            return f"{word} has no value. Write -e {word}=VALUE."
+            return f"{word} has no value. Use -e {word}=VALUE."
         else:
             lost = True
             meant[name] = f"{meant[name]} {word}"
     if not lost:
         return ""
     shown = {name: "…" if SECRET.search(name) else value for name, value in meant.items()}
-    return f"Ansible ends a value at its first space. Write -e {shlex.quote(json.dumps(shown, ensure_ascii=False))}."
+    return f"Ansible truncates a key=value argument at the first space. Use -e {shlex.quote(json.dumps(shown, ensure_ascii=False))}."
 
 
 def require_whole(arguments: Iterable[str] | None = None) -> None:

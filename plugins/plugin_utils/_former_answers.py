@@ -23,7 +23,7 @@ def check(
 ) -> None:
     """`asked` has the machine's variables, among them what the tasks registered. `seen` says which of the two looks it was."""
     if seen not in ("answers", "details"):
-        raise AnsibleError(f"machine_problems: seen is {seen!r}, not answers or details")
+        raise AnsibleError(f"machine_problems: seen must be answers or details, got {seen!r}")
     if seen == "answers":
         answer = asked["__preflight_answer"]
         if answer.get("unreachable") or answer.get("rc", 0) != 0:

@@ -61,20 +61,20 @@ def collect(sources: list[str]) -> tuple[str, list[str], list[str]]:
             mine = [path for path in below(source) if os.path.isfile(path)]
             if sum(os.path.getsize(path) for path in mine) > MOST:
                 raise NoJobFiles(
-                    f"{source} has more than {MOST // 2**20} MB. Name the directory that has only job files and what they include"
+                    f"{source} is larger than {MOST // 2**20} MB. Specify a directory that contains only job files and their includes"
                 )
             found = [path for path in mine if path.lower().endswith(ENDS)]
             if not found:
-                raise NoJobFiles(f"{source} has no file that ends with .aurora")
+                raise NoJobFiles(f"{source} contains no .aurora files")
             files.update(mine)
         elif os.path.isfile(source):
             found = [source]
             files |= with_includes(source, set())
         else:
-            raise NoJobFiles(f"there is no {source} on this computer")
+            raise NoJobFiles(f"{source} not found on the controller")
         jobs += [path for path in found if path not in jobs]
     if not jobs:
-        raise NoJobFiles("no file is named")
+        raise NoJobFiles("no job files specified")
     return os.path.commonpath([os.path.dirname(path) for path in files]), jobs, sorted(files)
 
 

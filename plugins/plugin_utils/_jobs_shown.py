@@ -24,7 +24,7 @@ def plan_lines(rows: list[dict], about: dict) -> list[str]:
     lines = aligned([("JOB", "KIND", "STATE", "WHY"), *shown]) if shown else []
     counts = [(sum(row["state"] == state for row in rows), state) for state in STATES]
     lines.append(
-        f"{len(rows)} in all: {', '.join(f'{count} {state}' for count, state in counts if count) or 'nothing'}."
+        f"{len(rows)} in total: {', '.join(f'{count} {state}' for count, state in counts if count) or 'nothing'}."
     )
     for row in rows:
         if row["change"]:
@@ -32,9 +32,7 @@ def plan_lines(rows: list[dict], about: dict) -> list[str]:
             more = [f"  … {len(change) - LINES} more lines"] if len(change) > LINES else []
             lines += ["", f"{row['key']} ({row['file']}):", *(f"  {line}" for line in change[:LINES]), *more]
     notes = [f"{row['key']}: {note}" for row in rows for note in row["notes"]] + about["notes"]
-    notes += [
-        f"{count} job{'s'[: count != 1]} of the cluster {name} left out" for name, count in about["others"].items()
-    ]
+    notes += [f"skipped {count} job{'s'[: count != 1]} for cluster {name}" for name, count in about["others"].items()]
     return [*lines, *([""] if notes else []), *(f"Note: {note}" for note in notes)]
 
 

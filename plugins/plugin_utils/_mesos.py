@@ -82,7 +82,7 @@ def chosen(variables: Mapping[str, Any]) -> Distribution:
 def mesos(choice: str, part: str) -> Any:
     """Return what the roles need to know of a distribution, see the filter _mesos."""
     if choice not in DISTRIBUTIONS:
-        raise AnsibleError(f"{CHOICE} is {choice}: choose {' or '.join(DISTRIBUTIONS)}")
+        raise AnsibleError(f"{CHOICE} must be {' or '.join(DISTRIBUTIONS)}, got {choice}")
     return getattr(DISTRIBUTIONS[choice], part)
 
 

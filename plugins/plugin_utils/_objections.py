@@ -33,14 +33,14 @@ def lost_settings(component: str, wrapper: Mapping[str, Mapping[str, Any]], fore
     if not lost:
         return ""
     remedies = [
-        f"{path}: set {wrapper[path]['variable']} to its content."
+        f"{path}: set {wrapper[path]['variable']} to the value in this file."
         if path in wrapper
-        else f"{path}: move its content to {component}_options (file name to content)."
+        else f"{path}: add it to {component}_options, with the file name as the key and the contents as the value."
         for path in lost
     ]
     return (
-        "this role does not use the start wrapper of Apache's Mesos packages, so settings that only the wrapper reads would be lost. "
-        f"{' '.join(remedies)} To do without these settings, remove the files or set {component}_wrapper_settings to ignore"
+        "this role does not use the init wrapper from the Apache Mesos packages, so settings that only the wrapper reads would be lost. "
+        f"{' '.join(remedies)} To discard these settings, remove the files or set {component}_wrapper_settings to ignore"
     )
 
 

@@ -64,7 +64,7 @@ def _chunks(url: str) -> Iterator[bytes]:
                 got += len(chunk)
                 yield chunk
     except urllib.error.HTTPError as error:
-        raise Unusable(f"the server answers with status {error.code}, {error.reason}{_proxy(url)}") from None
+        raise Unusable(f"the server returned HTTP {error.code} {error.reason}{_proxy(url)}") from None
     except (OSError, ValueError, http.client.HTTPException, urls.ConnectionError) as error:
         raise Unusable(f"{getattr(error, 'reason', None) or error}{_proxy(url)}") from None
     if length and got < int(length):
@@ -86,15 +86,15 @@ def check(path: Path, release: str) -> None:
     with path.open("rb") as stream:
         begin = stream.read(HEADER).lstrip(b"\xef\xbb\xbf \t\r\n")
     if begin.startswith(b"<"):
-        raise Unusable("it is a web page, not a package, probably from a server or proxy that asks for a login")
+        raise Unusable("the file is a web page, not a package (probably a login page from the server or a proxy)")
     try:
         package = package_of(str(path))
         if not _whole(path):
-            raise Unusable("it is incomplete")
+            raise Unusable("the file is incomplete")
     except BadPackage as error:
-        raise Unusable(f"it is not a Debian package: {error}") from None
+        raise Unusable(f"not a Debian package: {error}") from None
     if package and (package.name, package.version) != (PACKAGE, release):
-        raise Unusable(f"it is the package {package.name} {package.version}, and not {PACKAGE} {release}")
+        raise Unusable(f"the file contains package {package.name} {package.version}, expected {PACKAGE} {release}")
 
 
 class Release:
@@ -120,7 +120,7 @@ class Release:
         if self.path.exists():
             return Kept(str(self.path), self._accept(self.path, note=False), False)
         if not next(_chunks(self.url), b"").startswith(MAGIC):
-            raise Unusable("the server does not answer with a package")
+            raise Unusable("the server's response is not a Debian package")
         return Kept(str(self.path), "", True)
 
     @contextlib.contextmanager
@@ -150,7 +150,7 @@ class Release:
         found, noted = _debs.sha256(str(path)), self._noted()
         if noted and found != noted:
             raise Unusable(
-                f"it has the checksum {found}, and {noted} was noted in {self.note}. If the file is right, remove the note"
+                f"checksum mismatch: got {found}, expected {noted} from {self.note}. If the package is correct, delete that checksum file"
             )
         if note and not noted:
             self.note.write_text(f"{found}  {self.path.name}\n", encoding="utf-8")
@@ -161,5 +161,5 @@ class Release:
             return ""
         match = _debs.LISTED.fullmatch(_text_file.decode(self.note.read_bytes()).strip())
         if not match:
-            raise Unusable(f"{self.note} has no checksum as sha256sum writes it: correct or remove it")
+            raise Unusable(f"{self.note} is not in sha256sum format: fix or delete the file")
         return (match["sum"] or match["tag"]).lower()

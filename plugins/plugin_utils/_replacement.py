@@ -50,26 +50,30 @@ def begin(
     if not groups.get("mesos_master"):
         return {
             **about,
-            "refusal": "The group mesos_master is empty, and a Mesos master has to end the old tasks. Put the masters into the inventory.",
+            "refusal": "The group mesos_master is empty, but a Mesos master is needed to kill the old tasks. Add the masters to the inventory.",
         }
     if not wanted:
         return {
             **about,
-            "refusal": "The inventory does not show which kind of scheduler it wants. Set aurora_scheduler_release, and leave out aurora_scheduler_replace.",
+            "refusal": "Cannot determine the scheduler type from the inventory. Set aurora_scheduler_release and unset aurora_scheduler_replace.",
         }
     if former == wanted[0]:
         if ENDED in files:
             refusal = (
-                f"An earlier run has ended the tasks of {NAMES[former]} and was interrupted while it created the jobs in the new one. Put the "
-                "inventory back to the new scheduler and run this again. After that you can replace it."
+                f"An earlier run killed the tasks of {NAMES[former]} and was interrupted while creating the jobs on the new scheduler. "
+                "Switch the inventory back to the new scheduler and run this again to finish. You can then replace the scheduler again."
             )
             return {**about, "refusal": refusal}
         return {**about, "step": "back"}
     if former and ENDED in files:
         return {**about, "step": "import"}
     if kinds[0] == wanted[0] and not former:
-        there = f"The cluster has {NAMES[wanted[0]]} already, and the inventory names it too."
-        more = " To get Aurora's own, set aurora_scheduler_release: 0.25.0." if wanted[0] == EMBEDDED else ""
+        there = f"The cluster already runs {NAMES[wanted[0]]}, as specified in the inventory."
+        more = (
+            " To switch to Aurora's own scheduler, set aurora_scheduler_release: 0.25.0."
+            if wanted[0] == EMBEDDED
+            else ""
+        )
         return {**about, "refusal": f"{there}{more}"}
     if leader and kinds[0] == about["old"]:
         return {**about, "machine": leader, "step": "save"}
@@ -77,7 +81,7 @@ def begin(
         return {**about, "step": "start"}
     return {
         **about,
-        "refusal": "No Aurora scheduler is leading, so the jobs cannot be saved. Start the schedulers with aurora.cluster.site first.",
+        "refusal": "The Aurora schedulers have no leader, so the jobs cannot be saved. Start the schedulers with aurora.cluster.site first.",
     }
 
 
@@ -96,11 +100,11 @@ def _refused_by_embedded(job: saved.Job) -> str:
     asked = {
         "cron jobs": job.cron,
         "Docker containers": "docker" in container,
-        "images of containers": (container.get("mesos") or {}).get("image"),
-        "volumes of containers": (container.get("mesos") or {}).get("volumes"),
+        "container images": (container.get("mesos") or {}).get("image"),
+        "container volumes": (container.get("mesos") or {}).get("volumes"),
         "mesosFetcherUris": config.get("mesosFetcherUris"),
         "GPUs": any(resource.get("numGpus") for resource in resources),
-        "addresses as resources (ipAddr)": any(resource.get("ipAddr") for resource in resources),
+        "IP address resources (ipAddr)": any(resource.get("ipAddr") for resource in resources),
         f"the executor {executor}": executor not in (None, "AuroraExecutor"),
     }
     refused = [name for name, wanted in asked.items() if wanted]
@@ -112,9 +116,9 @@ def _refused_by_java(job: saved.Job) -> str:
     config = job.description["taskConfig"]
     policy = config.get("slaPolicy") or {}
     if policy and config.get("tier") != "preferred":
-        return "it has an SLA policy, which needs the tier preferred"
+        return "its SLA policy requires the preferred tier"
     if policy and "coordinatorSlaPolicy" not in policy and job.description["instanceCount"] < INSTANCES_OF_SLA:
-        return f"it has an SLA policy, which needs {INSTANCES_OF_SLA} instances"
+        return f"its SLA policy requires at least {INSTANCES_OF_SLA} instances"
     return ""
 
 
@@ -127,15 +131,14 @@ def job_plan(path: str, new: str) -> dict[str, Any]:
     rows = []
     for job in backup.jobs:
         count = len(job.instances)
-        again = (
-            "keeps its schedule"
-            if job.cron
-            else f"{count} task{'s' if count > 1 else ''} start{'' if count > 1 else 's'} again"
-        )
+        again = "keeps its schedule" if job.cron else f"{count} task{'s' if count > 1 else ''} will be restarted"
         rows.append((job.path, "refused" if job.path in refused else "move", refused.get(job.path, again)))
     lines = aligned([("JOB", "STATE", "WHY"), *rows]) if rows else ["There are no jobs."]
     quotas = (
-        [f"The quota of {role} is lost: the embedded scheduler has no quotas." for role in backup.quotas]
+        [
+            f"The quota for role {role} will be lost: the embedded scheduler does not support quotas."
+            for role in backup.quotas
+        ]
         if new == EMBEDDED
         else []
     )

@@ -28,5 +28,5 @@ def default(variable: str) -> object:
     """Return a default that needs no templating; ValueError for one that does."""
     value = defaults(role_of(variable))[variable]
     if isinstance(value, str) and "{{" in value:
-        raise ValueError(f"the default of {variable} is composed inside its role and cannot be read elsewhere")
+        raise ValueError(f"the default of {variable} is a template and cannot be evaluated outside its role")
     return value

@@ -43,7 +43,7 @@ PASSWORDS = (
 )
 # Each goes into files of several forms and into a URL, and these need no quotes in any of them. Shiro passes over = at the beginning.
 PLAIN = re.compile(r"(?!=)[\w.~+=-]+", re.ASCII)
-PLAIN_IS = "letters without accents, digits and . _ ~ + = - (no = at the beginning)"
+PLAIN_IS = "ASCII letters, digits and . _ ~ + = - (no leading =)"
 AUTHORITY_NAME = "aurora.cluster CA"
 AUTHORITY_DAYS, HOST_DAYS = 3650, 730
 # Days before its end from which a certificate is replaced by the next run, and the audit names one that cannot be.
@@ -81,7 +81,7 @@ class Secrets:
         try:
             return how(self.data(name) or b"")
         except ValueError as error:
-            raise ValueError(f"{name}, which cannot be read: {error}".replace("FILE", name)) from None
+            raise ValueError(f"invalid {name}: {error}".replace("FILE", name)) from None
 
     @contextlib.contextmanager
     def _locked(self):
@@ -110,7 +110,7 @@ class Secrets:
         """Return the password of that name; ValueError for one that a user gave and that cannot be used."""
         password = str(self.given.get(name) or self._kept(name, lambda: secrets.token_hex(16)).strip())
         if not PLAIN.fullmatch(password):
-            raise ValueError(f"the password {name} may contain only {PLAIN_IS}")
+            raise ValueError(f"the {name} password may contain only {PLAIN_IS}")
         return password
 
     def missing(self) -> list[str]:
@@ -128,7 +128,7 @@ class Secrets:
                 if self.data("ca.crt") is None:
                     if self.data("ca.key") is not None:  # it may be a user's only one
                         raise ValueError(
-                            f"{self.path('ca.key')} is there without ca.crt, the certificate of its authority"
+                            f"{self.path('ca.key')} exists, but the matching CA certificate ca.crt is missing"
                         )
                     key = rsa.generate_private_key(65537, 3072)
                     name = _name(f"{AUTHORITY_NAME} {secrets.token_hex(4)}")
@@ -174,32 +174,39 @@ class Secrets:
         """Say what keeps a machine's certificate from being used; empty when nothing does. authority: who has to have signed it."""
         certificate, key = self.data(f"{host}.crt"), self.data(f"{host}.key")
         if certificate is None:
-            return f"has no {host}.crt"
+            return f"is missing {host}.crt"
         if key is None:
-            there = f". It is in {host}.crt: copy that file to it" if _certificates.has_key(certificate) else ""
-            return f"has {host}.crt without its key, {host}.key{there}"
+            there = (
+                f". The key is in {host}.crt: copy that file to {host}.key"
+                if _certificates.has_key(certificate)
+                else ""
+            )
+            return f"contains {host}.crt but not its key, {host}.key{there}"
         try:
             found, *others = self._load(f"{host}.crt", _certificates.certificates)
             public = self._load(f"{host}.key", _certificates.key).public_key()
         except ValueError as error:
-            return f"has {error}"
+            return f"contains an {error}"
         if not isinstance(public, (rsa.RSAPublicKey, ec.EllipticCurvePublicKey)):
-            return f"has {host}.key of a kind that ZooKeeper does not support: use an RSA or EC key"
+            return f"contains {host}.key, whose key type is not supported by ZooKeeper: use an RSA or EC key"
         if public in [one.public_key() for one in others] and public != found.public_key():
-            return f"has {host}.crt, in which another certificate comes first: put the machine's own certificate first"
+            return f"contains {host}.crt, whose certificates are in the wrong order: put the machine's own certificate first"
         if public != found.public_key():
-            return f"has {host}.key, which is not the key of {host}.crt"
+            return f"contains {host}.key, which does not match {host}.crt"
         try:
             if authority:
                 found.verify_directly_issued_by(authority)
         except (TypeError, ValueError, InvalidSignature):  # the first for a key of another kind
-            return f"has {host}.crt, which was not signed by ca.crt"
+            return f"contains {host}.crt, which was not signed by ca.crt"
         if found.not_valid_after_utc < _now() + datetime.timedelta(days=days):
-            return f"has {host}.crt, which is valid only until {found.not_valid_after_utc:%F}"
+            return f"contains {host}.crt, which is valid only until {found.not_valid_after_utc:%F}"
         known = [name.lower() for name in _names(found)]
         absent = [name for name in names if str(_general(name).value).lower() not in known]
         return (
-            f"has {host}.crt for {', '.join(_names(found)) or 'no name'}, not for {', '.join(absent)}" if absent else ""
+            f"contains {host}.crt, which is not valid for {', '.join(absent)} (subject alternative names: "
+            f"{', '.join(_names(found)) or 'none'})"
+            if absent
+            else ""
         )
 
     def _refusal(self, host: str) -> str:
@@ -208,47 +215,53 @@ class Secrets:
             _greet(self.authority(), *self._deployed(host))
         except ssl.SSLCertVerificationError as error:
             if error.verify_code in NOT_SIGNED:
-                return f"has {host}.crt, which was not signed by ca.crt, nor by an authority that follows in {host}.crt"
-            return f"has {host}.crt, which other machines would not accept: {error.verify_message}"
+                return f"contains {host}.crt, which was not signed by ca.crt or by an intermediate CA included in {host}.crt"
+            return f"contains {host}.crt, which other machines would not accept: {error.verify_message}"
         except ssl.SSLError as error:
-            return f"has {host}.crt, which cannot be used: {error.reason or error}"
+            return f"contains {host}.crt, which cannot be used: {error.reason or error}"
         return ""
 
     def password_problem(self) -> str:
         """Say which of the passwords that are there cannot be used."""
         texts = {name: self.read(name) for name in PASSWORDS if not self.given.get(name)}
         odd = [name for name, text in texts.items() if text is not None and not PLAIN.fullmatch(text.strip())]
-        return f"has {', '.join(odd)}, which must not be empty and may contain only {PLAIN_IS}" if odd else ""
+        return (
+            f"contains invalid password files ({', '.join(odd)}): a password must not be empty and may contain only {PLAIN_IS}"
+            if odd
+            else ""
+        )
 
     def certificate_problem(self, host: str, names: list[str]) -> str:
         """Say what is wrong with the certificates that a user has put here, of which none can be made anew."""
         if host.lower() == "ca":
-            return "has the authority's certificate in ca.crt, where this machine's would go too: rename the machine"
+            return (
+                "reserves ca.crt for the CA certificate, which conflicts with this machine's name: rename the machine"
+            )
         if self.data("ca.crt") is None:
             # Those that a deleted authority of ours signed are made anew.
             certificate = self.data(f"{host}.crt")
             strange = self.data("ca.key") is not None or (certificate is not None and not _made(certificate))
-            return "has certificates or a key without ca.crt, the certificate of their authority" if strange else ""
+            return "contains certificates or a key, but the CA certificate ca.crt is missing" if strange else ""
         try:
             signers = self._load("ca.crt", _certificates.certificates)
         except ValueError as error:
-            return f"has {error}"
+            return f"contains an {error}"
         if signers[0].not_valid_after_utc < _now():
-            return f"has a ca.crt that was valid only until {signers[0].not_valid_after_utc:%F}"
+            return f"contains a ca.crt that expired on {signers[0].not_valid_after_utc:%F}"
         if not _may_sign(signers[0]):
-            return "has a ca.crt that is not the certificate of an authority"
+            return "contains a ca.crt that is not a CA certificate"
         above = {one.issuer for one in signers if one.subject == signers[0].subject}
         if not above & {one.subject for one in signers}:
             names_of = " and ".join(sorted(name.rfc4514_string() for name in above))
-            return f"has a ca.crt that {names_of} signed, which daemons have to trust too: add its certificate to the end of ca.crt"
+            return f"contains a ca.crt issued by {names_of}, which the daemons must also trust: append the issuer's certificate to ca.crt"
         if self.data("ca.key") is not None:
             try:
                 same = self._load("ca.key", _certificates.key).public_key() == signers[0].public_key()
             except ValueError as error:
-                return f"has {error}"
-            return "" if same else "has ca.key, which is not the key of ca.crt"
+                return f"contains an {error}"
+            return "" if same else "contains ca.key, which does not match ca.crt"
         if self.data(f"{host}.crt") is None and _certificates.has_key(self.data("ca.crt") or b""):
-            return f"has no {host}.crt. To have it made with the key in ca.crt, copy that file to ca.key"
+            return f"is missing {host}.crt. To generate it using the key in ca.crt, copy ca.crt to ca.key"
         return self._problem(host, names, None) or self._refusal(host)
 
 

@@ -59,7 +59,10 @@ def text_of(result: Mapping) -> str:
     if more and result.get("cmd"):
         command = result["cmd"]
         said += f"\n{' '.join(map(str, command)) if isinstance(command, list) else command}"
-    return "\n".join(filter(None, [said, *more])) or "It failed without a message. Run it again with -v."
+    return (
+        "\n".join(filter(None, [said, *more]))
+        or "The task failed without an error message. Run again with -v for details."
+    )
 
 
 class Errors:

@@ -47,14 +47,14 @@ def play(tmp_path):
 
 def test_value_that_yaml_has_changed_is_refused(play):
     said, calls = play("version: '{{ release }}', build: 0123, at: 12:30, debug: yes")
-    for text in ("version is 1.10", "build is 0123", "at is 12:30", "debug is yes"):
-        assert f"{text}, which Ansible reads as" in said
+    for text in ("version: 1.10", "build: 0123", "at: 12:30", "debug: yes"):
+        assert f"Ansible reads {text} as " in said
     assert calls == ""
 
 
 def test_value_without_text_is_refused(play):
     said, calls = play("tag: ~")
-    assert ("bind: tag has no value: write '' for an empty text" in said, calls) == (True, "")
+    assert ("bind: tag has no value: use '' for an empty string" in said, calls) == (True, "")
 
 
 def test_numbers_that_are_what_was_written_are_taken(play):

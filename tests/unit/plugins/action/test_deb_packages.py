@@ -126,10 +126,10 @@ def test_the_reason_of_a_failure_is_dpkgs_own(output, cause):
 
 def test_two_packages_with_the_same_file_are_named_with_the_command():
     assert remedy(reason({**APT, "stdout": TAKEN, "stderr": FAILED})) == (
-        "The packages aurora-tools and old-aurora both contain /usr/bin/aurora, so a machine can have only one of them. Run "
-        "`apt-get remove old-aurora` there"
+        "The packages aurora-tools and old-aurora both contain /usr/bin/aurora, so they cannot be installed together. Run "
+        "`apt-get remove old-aurora` on the machine"
     )
-    assert remedy(reason({**APT, "stdout": FULL, "stderr": FAILED})) == "Correct that on the machine"
+    assert remedy(reason({**APT, "stdout": FULL, "stderr": FAILED})) == "Fix the problem on the machine"
 
 
 @pytest.mark.parametrize(
@@ -190,8 +190,6 @@ def test_a_package_with_the_same_files_is_removed_first():
 
 def test_no_other_package_goes_with_it():
     action = Replacing(["aurora-scheduler", "mesos"])
-    with pytest.raises(
-        AnsibleActionFail, match="mesos would have to be removed, and aurora-scheduler would go with it"
-    ):
+    with pytest.raises(AnsibleActionFail, match="mesos must be removed, which would also remove aurora-scheduler"):
         action._remove(["mesos"], {"packages": ["aventer-mesos"]}, {})
     assert action.shell == []

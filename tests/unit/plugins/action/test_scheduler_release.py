@@ -80,11 +80,11 @@ def test_a_file_that_was_put_there_by_hand_is_taken(tmp_path):
 @pytest.mark.parametrize(
     ("answer", "reason"),
     [
-        ({"body": b"no", "status": 403}, "the server answers with status 403"),
-        ({"body": b"\n<!DOCTYPE html><title>Log in</title>"}, "it is a web page, not a package"),
-        ({"body": b"\xef\xbb\xbf<html>"}, "it is a web page, not a package"),
-        ({"body": b"PK\3\4 something else"}, "it is not a Debian package"),
-        ({"body": b""}, "it is not a Debian package"),
+        ({"body": b"no", "status": 403}, "the server returned HTTP 403"),
+        ({"body": b"\n<!DOCTYPE html><title>Log in</title>"}, "the file is a web page, not a package"),
+        ({"body": b"\xef\xbb\xbf<html>"}, "the file is a web page, not a package"),
+        ({"body": b"PK\3\4 something else"}, "not a Debian package"),
+        ({"body": b""}, "not a Debian package"),
     ],
 )
 def test_an_answer_that_is_no_package_is_not_kept(server, tmp_path, answer, reason):
@@ -96,11 +96,11 @@ def test_an_answer_that_is_no_package_is_not_kept(server, tmp_path, answer, reas
 
 def test_a_release_that_nobody_published(server, tmp_path):
     release = Release("0.99.0", server.address, str(tmp_path))
-    with pytest.raises(Unusable, match="status 404") as told:
+    with pytest.raises(Unusable, match="returned HTTP 404") as told:
         release.keep()
     said = obstacle(release, str(told.value))
-    assert f"{server.address}/0.99.0/aurora-scheduler_0.99.0_amd64.deb: the server answers with status 404" in said
-    assert f"put it there: {tmp_path}/aurora-scheduler_0.99.0_amd64.deb" in said
+    assert f"{server.address}/0.99.0/aurora-scheduler_0.99.0_amd64.deb: the server returned HTTP 404" in said
+    assert f"save it as {tmp_path}/aurora-scheduler_0.99.0_amd64.deb" in said
 
 
 @pytest.mark.parametrize("told", [True, False])
@@ -117,7 +117,7 @@ def test_a_download_that_is_cut_off(server, package, tmp_path, told):
 def test_another_package_is_refused(server, tmp_path):
     server.publish(make_deb(tmp_path / "made.deb", "aurora-scheduler", "0.22.0+embedded10").read_bytes())
     with pytest.raises(
-        Unusable, match=r"the package aurora-scheduler 0\.22\.0\+embedded10, and not aurora-scheduler 0\.25\.0"
+        Unusable, match=r"contains package aurora-scheduler 0\.22\.0\+embedded10, expected aurora-scheduler 0\.25\.0"
     ):
         Release("0.25.0", server.address, str(tmp_path / "kept")).keep()
 
@@ -133,7 +133,7 @@ def test_another_file_than_the_noted_one_is_refused(server, package, tmp_path, t
     else:
         release.path.unlink()
         server.publish(other)
-    with pytest.raises(Unusable, match=f"{hashlib.sha256(package).hexdigest()} was noted in {release.note}"):
+    with pytest.raises(Unusable, match=f"expected {hashlib.sha256(package).hexdigest()} from {release.note}"):
         release.keep()
     assert release.path.exists() is there
 

@@ -115,7 +115,7 @@ def test_a_pipe_gets_what_changed_and_what_was_said(play, tmp_path):
             'two: hello "you"',
             "",
             "[N] Deploy: changed one in N",
-            f"[N] Done; changed one. The whole output is in {log}.",
+            f"[N] Done; changed one. The full output is in {log}.",
         ],
     )
     kept = log.read_text()

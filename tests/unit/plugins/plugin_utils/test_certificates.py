@@ -138,26 +138,26 @@ def test_key_and_certificate_may_lie_in_one_file(made, bring):
     assert store.certificate_problem("one", NAMES) == ""
     assert store.certificate("one", NAMES) == (made["one.crt"].decode(), made["one.key"].decode())
     Path(store.path("one.key")).unlink()
-    assert store.certificate_problem("one", NAMES).endswith("It is in one.crt: copy that file to it")
+    assert store.certificate_problem("one", NAMES).endswith("The key is in one.crt: copy that file to one.key")
 
 
 @pytest.mark.parametrize(
     ("change", "said"),
     [
-        (lambda made: {"one_crt": der(made["one.crt"])}, "one.crt, which cannot be read: it is DER, and PEM is needed"),
+        (lambda made: {"one_crt": der(made["one.crt"])}, "invalid one.crt: expected PEM, found DER"),
         (lambda made: {"ca_crt": der(made["ca.crt"])}, "openssl x509 -inform DER -in ca.crt -out NEW"),
         (
             lambda made: {"one_key": password(made["one.key"])},
-            "Remove it: openssl pkey -in one.key -out NEW && mv NEW one.key",
+            "Remove the passphrase with: openssl pkey -in one.key -out NEW && mv NEW one.key",
         ),
         (
             lambda made: {"one_key": serialization.load_pem_private_key(made["one.key"], None).private_bytes(*DER)},
             "openssl pkey -inform DER -in one.key -out NEW && mv NEW one.key",
         ),
-        (lambda made: {"one_key": made["one.crt"]}, "one.key, which cannot be read: it has no private key as PEM"),
-        (lambda made: {"one_crt": made["one.key"]}, "one.crt, which cannot be read: it has no certificate as PEM"),
-        (lambda made: {"one_crt": made["one.crt"][:-60]}, "one.crt, which cannot be read"),
-        (lambda made: {"one_crt": b""}, "one.crt, which cannot be read"),
+        (lambda made: {"one_key": made["one.crt"]}, "invalid one.key: no PEM private key found"),
+        (lambda made: {"one_crt": made["one.key"]}, "invalid one.crt: no PEM certificate found"),
+        (lambda made: {"one_crt": made["one.crt"][:-60]}, "invalid one.crt"),
+        (lambda made: {"one_crt": b""}, "invalid one.crt"),
         (
             lambda made: {"one_crt": pkcs7(made, serialization.Encoding.PEM)},
             "openssl pkcs7 -print_certs -in one.crt -out NEW",
@@ -168,23 +168,26 @@ def test_key_and_certificate_may_lie_in_one_file(made, bring):
         ),
         (
             lambda made: {"one_key": pkcs12(made)},
-            "it is PKCS #12, and PEM is needed: openssl pkcs12 -nodes -in one.key",
+            "expected PEM, found PKCS #12. Convert it with: openssl pkcs12 -nodes -in one.key",
         ),
         (lambda made: {"one_crt": pkcs12(made)}, "openssl pkcs12 -nodes -in one.crt -out NEW && mv NEW one.crt"),
         # Quoted in a mail, and taken from JSON.
-        (lambda made: {"one_crt": made["one.crt"].replace(b"\nM", b"\n> M")}, "is damaged: copy the file again"),
+        (
+            lambda made: {"one_crt": made["one.crt"].replace(b"\nM", b"\n> M")},
+            "is corrupt: copy the original file again",
+        ),
         (
             lambda made: {"one_key": made["one.key"].replace(b"\n", b"\\n")},
-            "one.key, which cannot be read: the text between",
+            "invalid one.key: the text between",
         ),
         (lambda made: {"one_crt": made["ca.crt"] + made["one.crt"]}, "put the machine's own certificate first"),
         (
             lambda made: {"one_crt": made["one.crt"].rstrip() + made["ca.crt"]},
-            "one.crt, which cannot be read: a newline is missing between two certificates",
+            "invalid one.crt: a newline is missing between two certificates",
         ),
         (
             lambda made: {"ca_crt": made["ca.crt"].rstrip() + made["ca.crt"]},
-            "has ca.crt, which cannot be read: a newline",
+            "contains an invalid ca.crt: a newline",
         ),
     ],
 )
@@ -195,7 +198,7 @@ def test_what_cannot_be_used_is_named_with_its_remedy(made, bring, change, said)
 def test_an_authority_s_key_in_the_wrong_file_is_named_where_it_is_needed(made, bring):
     store = bring(ca_crt=made["ca.key"] + made["ca.crt"])
     Path(store.path("one.crt")).unlink()
-    assert store.certificate_problem("one", NAMES).endswith("with the key in ca.crt, copy that file to ca.key")
+    assert store.certificate_problem("one", NAMES).endswith("using the key in ca.crt, copy ca.crt to ca.key")
     Path(store.path("ca.key")).write_bytes(Path(store.path("ca.crt")).read_bytes())
     assert store.certificate_problem("one", NAMES) == ""
     assert store.certificate("one", NAMES)[1].startswith("-----BEGIN PRIVATE KEY-----")

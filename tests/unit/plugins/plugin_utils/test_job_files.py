@@ -39,9 +39,9 @@ def test_a_file_brings_what_it_includes(jobs, tmp_path):
 @pytest.mark.parametrize(
     ("sources", "said"),
     [
-        ([], "no file is named"),
-        (["nowhere"], "there is no .*/nowhere on this computer"),
-        (["."], "has no file that ends with .aurora"),
+        ([], "no job files specified"),
+        (["nowhere"], "/nowhere not found on the controller"),
+        (["."], "contains no .aurora files"),
     ],
 )
 def test_nothing_to_read_is_told(sources, said, tmp_path, monkeypatch):
@@ -60,7 +60,7 @@ def test_thousands_of_jobs_are_shown_as_a_few(jobs):
     assert lines[-3:] == [
         "… 1970 more           same",
         "a/b/c        service  create",
-        "2001 in all: 2000 same, 1 create.",
+        "2001 in total: 2000 same, 1 create.",
     ]
 
 

@@ -43,14 +43,14 @@ def test_what_a_package_brought_or_a_variable_says_is_no_loss(tmp_path, files):
     [
         (
             {"mesos-master/work_dir": "/srv/mesos\n", "mesos-master/quorum": "1\n"},
-            {"mesos-master/work_dir: set the_ir to its content."},
+            {"mesos-master/work_dir: set the_ir to the value in this file."},
         ),
-        ({"mesos-master/quorum": "3\n"}, {"mesos-master/quorum: set the_um to its content."}),
-        ({"mesos/zk": "zk://user:secret@elsewhere:2181/mesos\n"}, {"mesos/zk: set the_zk to its content."}),
+        ({"mesos-master/quorum": "3\n"}, {"mesos-master/quorum: set the_um to the value in this file."}),
+        ({"mesos/zk": "zk://user:secret@elsewhere:2181/mesos\n"}, {"mesos/zk: set the_zk to the value in this file."}),
         (
             {"mesos-master/?no-switch_user": "", "mesos-master/attributes/rack": "a\n", "mesos-agent/quorum": "1\n"},
             {
-                f"{path}: move its content to mesos_master_options (file name to content)."
+                f"{path}: add it to mesos_master_options, with the file name as the key and the contents as the value."
                 for path in ("mesos-master/?no-switch_user", "mesos-master/attributes/rack", "mesos-agent/quorum")
             },
         ),

@@ -52,8 +52,8 @@ def test_jobs_of_the_embedded_scheduler_move(tmp_path):
     assert plan["framework"] == "abc-0001"
     assert plan["lines"] == [
         "JOB                    STATE    WHY",
-        "www-data/prod/careful  refused  it has an SLA policy, which needs the tier preferred",
-        "www-data/prod/web      move     2 tasks start again",
+        "www-data/prod/careful  refused  its SLA policy requires the preferred tier",
+        "www-data/prod/web      move     2 tasks will be restarted",
     ]
 
 
@@ -145,11 +145,11 @@ def test_where_a_run_begins(kinds, wanted, leader, files, step, machine):
     ("kinds", "wanted", "leader", "files", "refusal"),
     [
         (("", ""), "java", "", [], "No Aurora scheduler is deployed"),
-        (NEW, "java", "one", [], "The cluster has Aurora's own scheduler already, and the inventory names it too."),
-        (OLD, "embedded", "one", [], "To get Aurora's own, set aurora_scheduler_release: 0.25.0."),
+        (NEW, "java", "one", [], "The cluster already runs Aurora's own scheduler, as specified in the inventory."),
+        (OLD, "embedded", "one", [], "To switch to Aurora's own scheduler, set aurora_scheduler_release: 0.25.0."),
         (OLD, "java", "", [], "the jobs cannot be saved"),
-        (OLD, "", "one", [], "leave out aurora_scheduler_replace"),
-        (NEW, "embedded", "one", ["embedded", "ended"], "Put the inventory back to the new scheduler"),
+        (OLD, "", "one", [], "unset aurora_scheduler_replace"),
+        (NEW, "embedded", "one", ["embedded", "ended"], "Switch the inventory back to the new scheduler"),
     ],
 )
 def test_a_replacement_that_cannot_be(kinds, wanted, leader, files, refusal):

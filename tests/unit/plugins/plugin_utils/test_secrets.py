@@ -54,7 +54,7 @@ def test_a_given_password_is_taken_and_not_written(tmp_path):
     "password", ["a b", "a:b", "a@b", "a/b", "a'b", 'a"b', "a$b", "a%b", "a,b", "a\nb", "pä", "=a"]
 )
 def test_a_password_that_would_need_quotes_somewhere_is_refused_and_not_shown(tmp_path, password):
-    with pytest.raises(ValueError, match="the password operator may contain only letters") as refusal:
+    with pytest.raises(ValueError, match="the operator password may contain only ASCII letters") as refusal:
         Secrets(str(tmp_path), {"operator": password}).password("operator")
     assert password not in str(refusal.value)
 
@@ -83,14 +83,14 @@ def test_a_certificate_is_renewed_before_its_end_and_for_another_name(copy, monk
 @pytest.mark.parametrize(
     ("spoil", "told"),
     [
-        (lambda directory: (directory / "one.key").unlink(), "without its key"),
-        (lambda directory: (directory / "one.crt").unlink(), "has no one.crt"),
+        (lambda directory: (directory / "one.key").unlink(), "but not its key"),
+        (lambda directory: (directory / "one.crt").unlink(), "is missing one.crt"),
         (
             lambda directory: (directory / "one.key").write_text((directory / "ca.key.put").read_text()),
-            "not the key of one.crt",
+            "does not match one.crt",
         ),
-        (lambda directory: (directory / "one.crt").write_text("nonsense"), "cannot be read"),
-        (lambda directory: (directory / "ca.crt").rename(directory / "ca.key"), "without ca.crt"),
+        (lambda directory: (directory / "one.crt").write_text("nonsense"), "contains an invalid one.crt"),
+        (lambda directory: (directory / "ca.crt").rename(directory / "ca.key"), "the CA certificate ca.crt is missing"),
     ],
 )
 def test_a_user_s_certificates_that_cannot_work_are_named(copy, spoil, told):
@@ -106,13 +106,13 @@ def test_a_user_s_certificate_for_another_name_or_of_another_authority_or_too_ol
 ):
     store, directory = copy
     (directory / "ca.key").unlink()
-    assert "for one, 192.0.2.1, not for two" in store.certificate_problem("one", ["two"])
+    assert "not valid for two (subject alternative names: one, 192.0.2.1)" in store.certificate_problem("one", ["two"])
     other = Secrets(str(tmp_path_factory.mktemp("other")))
     (directory / "ca.crt").write_text(other.authority())
     assert "not signed by ca.crt" in store.certificate_problem("one", NAMES)
     late = _secrets._now() + datetime.timedelta(days=_secrets.AUTHORITY_DAYS + 1)
     monkeypatch.setattr(_secrets, "_now", lambda: late)
-    assert "ca.crt that was valid only until" in store.certificate_problem("one", NAMES)
+    assert "ca.crt that expired on" in store.certificate_problem("one", NAMES)
 
 
 @pytest.mark.parametrize(
@@ -128,12 +128,12 @@ def test_a_key_that_zookeeper_does_not_know_is_named(copy):
     store, directory = copy
     (directory / "ca.key").unlink()
     (directory / "one.key").write_text(pem(ed25519.Ed25519PrivateKey.generate()))
-    assert "has one.key of a kind that ZooKeeper does not support" in store.certificate_problem("one", NAMES)
+    assert "contains one.key, whose key type is not supported by ZooKeeper" in store.certificate_problem("one", NAMES)
 
 
 def test_an_authority_s_key_is_not_overwritten(tmp_path):
     (tmp_path / "ca.key").write_text("mine")
-    with pytest.raises(ValueError, match=r"ca\.key is there without ca\.crt"):
+    with pytest.raises(ValueError, match=r"ca\.key exists, but the matching CA certificate ca\.crt is missing"):
         Secrets(str(tmp_path)).certificate("one", NAMES)
     assert (tmp_path / "ca.key").read_text() == "mine"
 
@@ -215,9 +215,9 @@ def company():
         (["middle", "root"], ["one"], ""),
         (["root", "middle"], ["one"], ""),
         (["root", "root of others"], ["of root"], ""),
-        (["root"], ["one"], "not signed by ca.crt, nor by an authority that follows in one.crt"),
-        (["middle"], ["one"], "has a ca.crt that CN=root signed, which daemons have to trust too"),
-        (["no authority"], ["of root"], "has a ca.crt that is not the certificate of an authority"),
+        (["root"], ["one"], "not signed by ca.crt or by an intermediate CA included in one.crt"),
+        (["middle"], ["one"], "contains a ca.crt issued by CN=root, which the daemons must also trust"),
+        (["no authority"], ["of root"], "contains a ca.crt that is not a CA certificate"),
         (["root"], ["later"], "other machines would not accept: certificate is not yet valid"),
         (["root"], ["for clients"], "other machines would not accept: unsuitable certificate purpose"),
     ],
