@@ -44,7 +44,7 @@ class Block(NamedTuple):
         # Blanks at the end of a line do not matter.
         marker = (BLOCKINFILE if item.get("marker") is None else item["marker"]).rstrip()
         if not re.match(r"\s*#.*\{mark\}", marker):
-            raise HostsError(f"adopt: the marker {marker!r} must be a comment with # and contain {{mark}}")
+            raise HostsError(f"adopt: the marker {marker!r} must start with # and contain {{mark}}")
         return cls(0, 0, "blockinfile", marker, (item.get("marker_begin") or "BEGIN", item.get("marker_end") or "END"))
 
     @property
@@ -61,7 +61,7 @@ class Block(NamedTuple):
     @property
     def kind(self) -> str:
         """What its markers tell it by."""
-        return f"block {self.label!r}" if self.writer == "blockinfile" else f"block of {self.writer.replace('_', '-')}"
+        return f"block {self.label!r}" if self.writer == "blockinfile" else f"{self.writer.replace('_', '-')} block"
 
     def __str__(self) -> str:
         return f"the {self.kind} on lines {self.first + 1}-{self.last + 1}"
@@ -70,7 +70,7 @@ class Block(NamedTuple):
 def check_block_name(name: str) -> None:
     if not re.fullmatch(BLOCK_NAME, name):
         raise HostsError(
-            f"block: {name!r} is not a block name: use up to 63 letters, digits, '.', '_' and '-', the first a letter or digit"
+            f"block: {name!r} is not a valid block name: use up to 63 letters, digits, '.', '_' or '-', starting with a letter or digit"
         )
 
 
@@ -83,8 +83,8 @@ def find_blocks(text: bytes, lines: list[bytes], adopt: list[Block]) -> list[Blo
     for index, line in _told_lines(text, lines, {mark for item in adopt for mark in item.marks}):
         if LIKE_OURS.fullmatch(line) and not EXACTLY_OURS.fullmatch(line):
             raise HostsError(
-                f"line {index + 1} looks like a marker of this module but is not exactly one: {line!r}. "
-                "Nothing was changed: correct it or remove it by hand"
+                f"line {index + 1}: malformed aurora.cluster block marker {line!r}. "
+                "Nothing was changed: fix or remove the line manually"
             )
         if HOSTSUPDATER.fullmatch(line):
             found.append(Block(index, index, "vagrant_hostsupdater", ""))
@@ -100,13 +100,13 @@ def find_blocks(text: bytes, lines: list[bytes], adopt: list[Block]) -> list[Blo
             found.append(before._replace(last=index))
         if begins == bool(before):
             damaged.setdefault(
-                block.kind, f"line {index + 1} {'begins' if begins else 'ends'} a {block.kind} in the wrong place"
+                block.kind, f"line {index + 1}: unexpected {'start' if begins else 'end'} marker for the {block.kind}"
             )
     for kind, block in begun.items():
-        damaged.setdefault(kind, f"line {block.first + 1} begins a {kind} that has no end")
+        damaged.setdefault(kind, f"line {block.first + 1}: the {kind} has no end marker")
     for kind, problem in damaged.items():
         if OURS in kind or kind in [item.kind for item in adopt]:
-            raise HostsError(f"{problem}. Nothing was changed: correct the markers by hand, so that you lose no line")
+            raise HostsError(f"{problem}. Nothing was changed: fix the markers manually so that no lines are lost")
     return sorted(found, key=lambda block: not block.name)
 
 
@@ -138,4 +138,4 @@ def check_apart(block: Block, others: list[Block]) -> None:
     """Refuse a block that is to be replaced and has another in, around or across it: a part would go with it."""
     for other in others:
         if other != block and other.first != other.last and other.first <= block.last and block.first <= other.last:
-            raise HostsError(f"{block} and {other} are nested. Nothing was changed: separate them by hand")
+            raise HostsError(f"{block} and {other} overlap. Nothing was changed: separate them manually")

@@ -70,8 +70,8 @@ def give_names_back(body: bytes) -> list[tuple[bytes, dict[str, list[bytes]]]]:
     match = MEMORY.fullmatch(body)
     if not match or not read_entry(match[4])[1] or LOOKS_LIKE_MEMORY.search(match[4]):
         raise HostsError(
-            f"notes names that were removed from it, but no longer says which: {to_text(body)!r}. Nothing was "
-            "changed: write the line as it should be, without that comment"
+            f"has a malformed 'aurora.cluster released' comment: {to_text(body)!r}. "
+            "Nothing was changed: restore the line manually and remove the comment"
         )
     left, listed, count, original = match.groups()
     pairs = [part.partition(b"=") for part in listed.split()]

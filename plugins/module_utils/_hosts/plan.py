@@ -68,9 +68,7 @@ def make_plan(content: bytes, request: Request) -> Plan:
     blocks = find_blocks(text, lines, adopt)
     replaced = [block for block in blocks if block.name == request.block]
     if len(replaced) > 1:
-        raise HostsError(
-            f"{replaced[0]} exists a second time, as {replaced[1]}. Nothing was changed: remove one of the two"
-        )
+        raise HostsError(f"{replaced[1]} is a duplicate of {replaced[0]}. Nothing was changed: remove one of them")
     before = {address for block in replaced for address, _name in pairs_of(lines, range(block.first, block.last + 1))}
     if new:
         replaced += _adopted(lines, blocks, adopt, ours, warnings)
@@ -90,7 +88,7 @@ def make_plan(content: bytes, request: Request) -> Plan:
         held = [line.rstrip(b"\r") for line in lines[block.first + 1 : block.last]]
         if block.name and ours and held == new[1:-1]:
             warnings.append(
-                f"{block} has exactly the same entries, and will stop the run that changes an address. {_former(block)}"
+                f"{block} has identical entries, so any run that changes an address will fail. {_former(block)}"
             )
     released = _rewrite_outside(lines, request, ours, others, warnings)
     warnings.extend(_used_again(lines, request, before, others))
@@ -154,8 +152,8 @@ def _adopted(
                 yield block
             elif block.first != block.last:
                 warnings.append(
-                    f"{block} has none of the names, so it is not adopted. If it is not yours, remove the item from adopt; "
-                    "otherwise remove the block by hand"
+                    f"{block} was not adopted because it contains none of the requested names. If the block is not yours, "
+                    "remove it from the adopt list; otherwise delete it manually"
                 )
 
 
@@ -184,16 +182,16 @@ def _what_goes(lines: list[bytes], block: Block, gone: list[int], asked: set[byt
     inside = [index for index in gone[1:-1] if lines[index].strip()]
     strange = [str(index + 1) for index in inside if b"#" in lines[index] or not read_entry(lines[index])[1]]
     if strange:
-        yield f"line {', '.join(strange)} inside the {block.kind} was not a plain entry and was removed"
+        yield f"removed {'line' if len(strange) == 1 else 'lines'} {', '.join(strange)} from the {block.kind}: only plain host entries are kept"
     pairs = pairs_of(lines, gone)
     lost = [f"{to_text(name)} ({address})" for address, name in pairs if name not in asked]
     if lost and not own:
-        yield f"with {block}, some names are removed that are not among the entries: {shown(lost)}"
+        yield f"adopting {block} removes names that are not listed in entries: {shown(lost)}"
     elif asked and pairs and len(lost) == len(pairs):
         yield (
-            f"none of the former names in the block {block.name!r} is among the entries: {shown(lost)}. If another "
-            "inventory wrote them, give each a block name of its own (hosts_block or aurora_cluster_name) and run the other "
-            "one again"
+            f"all previous names in the block {block.name!r} are being replaced: {shown(lost)}. If they came from another "
+            "inventory, give each inventory its own block name (hosts_block or aurora_cluster_name) and rerun the playbook "
+            "with the other inventory"
         )
 
 
@@ -241,7 +239,7 @@ def _rewrite_outside(
             standing = read_entry(written[-1])[1]
             if left := [name for name in elsewhere if name in standing]:
                 told = ", ".join(dict.fromkeys(to_text(name).lower() for name in left))
-                told = f"{place} gives {told} the address {address}{_way_out(address, around)}"
+                told = f"{place} maps {told} to {address}{_way_out(address, around)}"
                 (warnings if policy == "warn" else problems).append(told)
                 if around and around.name:
                     barring[around.name] = f". {_former(around)}"
@@ -249,17 +247,17 @@ def _rewrite_outside(
             left = [to_text(name) for name in standing if _label(name) in kin and name.lower() not in ours]
             left = [name for name in left if not RESERVED.fullmatch(name)]
             if left and ours and reach and is_loopback(address):
-                own.append(f"{place} keeps {', '.join(left)} on {address}")
+                own.append(f"{place} still maps {', '.join(left)} to {address}")
         eol = lines[index][len(body) :]
         lines[index] = (eol + b"\n").join(written) + eol
     if problems:
         raise HostsError(
-            f"names of the block {request.block!r} have another address outside it. Nothing was changed: "
+            f"the block {request.block!r} conflicts with other entries in the hosts file. Nothing was changed: "
             f"{shown(problems)}{''.join(barring.values())}"
         )
     if own and request.is_among():
         warnings.append(
-            f"{shown(own)}: other machines cannot reach a daemon that listens at such a name of this machine. Add the "
+            f"{shown(own)}: a daemon that binds to this name will be unreachable from other machines. Add the "
             "name to the machine's entry (hosts_aliases) and set loopback=release, or remove it from that line"
         )
     return released
@@ -286,9 +284,9 @@ def _used_again(lines: list[bytes | None], request: Request, before: set[str], b
                 around = next((block.name for block in blocks if block.first <= index <= block.last), None)
                 place = f"line {index + 1}{f' in the block {around!r}' if around else ''}"
                 told = " ".join(map(to_text, names))
-                found.append(f"{place} gives {address} the name {told}, which leads to {fresh[address][0]} now")
+                found.append(f"{place} maps {told} to {address}, which now belongs to {fresh[address][0]}")
     if found:
-        yield f"{shown(found)}. If that was another machine, remove the line"
+        yield f"{shown(found)}. If the line refers to a different machine, remove it"
 
 
 def _label(name: bytes) -> bytes:
@@ -299,22 +297,22 @@ def _label(name: bytes) -> bytes:
 def _former(block: Block) -> str:
     """How another block goes that this cluster left behind when it was given a new name."""
     return (
-        f"If this cluster was called {block.name!r} before, ansible-playbook aurora.cluster.hosts_absent -e "
-        f"hosts_block={block.name} -e firewall_enabled=false removes that block and does not touch the firewall"
+        f"If this cluster was previously named {block.name!r}, remove the old block without touching the firewall: "
+        f"ansible-playbook aurora.cluster.hosts_absent -e hosts_block={block.name} -e firewall_enabled=false"
     )
 
 
 def _way_out(address: str, around: Block | None) -> str:
     """What to do about names of ours that stand elsewhere."""
     if around and around.name:
-        return f" in the block {around.name!r} (remove them from one of the two, release does not reach into another)"
+        return f" in the block {around.name!r} (remove the names from one of the two blocks; release does not modify other blocks)"
     if is_loopback(address):
-        return ", where a daemon would listen only for this machine (loopback=release removes them there)"
+        return ", so a daemon would accept only local connections (set loopback=release to remove the names from that line)"
     if around and around.label == PROXMOX:
         return (
-            " in Proxmox's section, which it writes again at each start of this container (create the file "
-            "/etc/.pve-ignore.hosts, then remove them there)"
+            " in the Proxmox section, which is rewritten every time this container starts (create "
+            "/etc/.pve-ignore.hosts, then remove the names from that section)"
         )
     if around:
-        return f" (adopt: [{around.item}] takes over what was written there)"
-    return ", and the resolver uses the line that comes first (remove them there, or set on_conflict to release)"
+        return f" (set adopt: [{around.item}] to take over those entries)"
+    return ", and the resolver uses the first match (remove the names from that line, or set on_conflict=release)"

@@ -40,38 +40,38 @@ ON = ("true", "1", "yes", "on", "template", "localhost")
 def warnings(content: bytes, path: str, hosts: str, loopback: str, root: str = "/") -> Iterator[str]:
     """What is going to undo a change of the file at path, in words; hosts is the machine's own hosts file."""
     said = SAYS_SO.search(HEADER.match(content)[1])
-    remedy = "give it the names too"
+    remedy = "add the names to that program's configuration as well"
     if said and b"WSL" in said[0]:
-        remedy = "set generateHosts = false in the section [network] of /etc/wsl.conf"
+        remedy = "set generateHosts = false in the [network] section of /etc/wsl.conf"
         said = None if KEPT_BY_WSL.search(_text(root, "etc/wsl.conf")) else said
     if said:
         yield (
-            f"{path} says that another program writes it ({to_text(said[0]).strip().strip('# ')!r}), which may write it again "
-            f"without this block; {remedy}"
+            f"{path} appears to be managed by another program ({to_text(said[0]).strip().strip('# ')!r}), which may "
+            f"overwrite this block; {remedy}"
         )
     if path != hosts:
         return
     if f" {hosts} " in _text(root, "proc/self/mounts"):
         yield (
-            f"{hosts} is mounted here, as in a container, whose engine writes it again without this block at the next "
-            "start; give the engine the names too (--add-host, extra_hosts)"
+            f"{hosts} is a mount point, probably managed by a container engine that will overwrite this block on the next "
+            "start; pass the names to the engine as well (--add-host, extra_hosts)"
         )
     if PROXMOX.replace("{mark}", "BEGIN").encode() in content and not os.path.exists(
         os.path.join(root, "etc/.pve-ignore.hosts")
     ):
         yield (
-            f"Proxmox writes its section of {hosts} again at each start of this container, and puts the machine's own name back there; "
-            "create the file /etc/.pve-ignore.hosts to keep it from that"
+            f"Proxmox rewrites its section of {hosts} every time this container starts, which restores the entry for the machine's own name; "
+            "create /etc/.pve-ignore.hosts to prevent this"
         )
     value, origin = manage_etc_hosts(root) or (None, "")
     if value and (value != "localhost" or loopback == "release"):
-        undone = f"write {hosts} again, without this block,"
+        undone = f"regenerate {hosts} without this block"
         if value == "localhost":
-            undone = "put the machine's own name back on a loopback line"
+            undone = "map the machine's own name to a loopback address again"
         # The files of /etc/cloud are outranked by all others.
         place = "there or in" if origin.startswith(os.path.join(root, "etc/")) else "in"
         yield (
-            f"cloud-init will {undone} at the next boot, because {origin} says manage_etc_hosts: {value}; "
+            f"cloud-init will {undone} on the next boot because {origin} sets manage_etc_hosts: {value}; "
             f"set manage_etc_hosts: false {place} the machine's user data"
         )
 

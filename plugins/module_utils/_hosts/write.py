@@ -36,7 +36,7 @@ class ChangedError(HostsError):
     """The file no longer holds what it is to be changed from."""
 
     def __init__(self, path: str) -> None:
-        super().__init__(f"{path} is changed by other programs at every moment. What they wrote stands: run this again")
+        super().__init__(f"{path} keeps being modified by other programs. Their changes have been preserved; try again")
 
 
 def has_address(address: str) -> bool:
@@ -64,10 +64,10 @@ def is_among(
 def resolve(path: str) -> str:
     """Return the absolute path, behind symbolic links, of the regular file to edit, or raise HostsError."""
     if not path or "\0" in path:
-        raise HostsError(f"path: {path!r} is not a path: leave it out to use /etc/hosts")
+        raise HostsError(f"path: {path!r} is not a valid path: omit the option to use /etc/hosts")
     target = os.path.realpath(path)
     if os.path.islink(path) and not os.path.exists(target):
-        raise HostsError(f"{path} is a symbolic link to {os.readlink(path)}, which leads to no file")
+        raise HostsError(f"{path} is a broken symbolic link to {os.readlink(path)}")
     if os.path.exists(target) and not stat.S_ISREG(os.stat(target).st_mode):
         raise HostsError(f"{path} is not a regular file")
     return target
@@ -76,7 +76,7 @@ def resolve(path: str) -> str:
 def check_content(module: AnsibleModule, command: str, content: bytes) -> None:
     """Raise HostsError where the command of the option validate does not approve of a new content."""
     if "%s" not in command:
-        raise HostsError(f"validate must contain %s, which stands for the file to check: {command}")
+        raise HostsError(f"validate must contain %s, the placeholder for the file to check: {command}")
     try:
         words = shlex.split(command)
     except ValueError as exc:
@@ -96,8 +96,8 @@ def check_writable(path: str, backup: bool) -> None:
         os.close(os.open(path, os.O_RDWR))
     if (backup or not exists) and not os.access(os.path.dirname(path), os.W_OK):
         raise HostsError(
-            f"{path} cannot be {'copied' if exists else 'created'}: its directory does not exist, is read-only, or only "
-            "root may write there (become: true)"
+            f"cannot {'back up' if exists else 'create'} {path}: the parent directory is missing, read-only, or writable "
+            "only by root (set become: true)"
         )
 
 
@@ -175,7 +175,9 @@ def locked(path: str) -> Iterator[tuple[int, str]]:
         finally:
             os.close(fd)
         time.sleep(0.02)
-    raise HostsError(f"{lock} has been locked by another run for {LOCK_SECONDS} seconds; fuser -v {lock} shows which")
+    raise HostsError(
+        f"timed out after {LOCK_SECONDS} s waiting for another run to unlock {lock}; to find the process, run: fuser -v {lock}"
+    )
 
 
 def _lock(fd: int, path: str) -> bool:

@@ -124,7 +124,7 @@ def test_a_refused_file_is_left_alone(hosts):
     hosts.write_bytes(USER + BLOCK[:-10])
     result = run(hosts, backup=True)
     assert result["failed"] is True
-    assert "line 2 begins a block '# {mark} aurora.cluster hosts: blue' that has no end" in result["msg"]
+    assert "line 2: the block '# {mark} aurora.cluster hosts: blue' has no end marker" in result["msg"]
     assert hosts.read_bytes() == USER + BLOCK[:-10]
     assert os.listdir(hosts.parent) == ["hosts"]
 
@@ -132,21 +132,21 @@ def test_a_refused_file_is_left_alone(hosts):
 @pytest.mark.parametrize(
     ("options", "told"),
     [
-        ({"entries": [{"address": "10.0.0.1", "names": ["a\n6.6.6.6 bank"]}]}, "is not a host name"),
-        ({"entries": [{"address": "10.0.0.1", "names": ["a 6.6.6.6"]}]}, "is not a host name"),
+        ({"entries": [{"address": "10.0.0.1", "names": ["a\n6.6.6.6 bank"]}]}, "is not a valid host name"),
+        ({"entries": [{"address": "10.0.0.1", "names": ["a 6.6.6.6"]}]}, "is not a valid host name"),
         ({"entries": [{"address": "10.0.0.1\n6.6.6.6", "names": ["a"]}]}, "is not an IPv4 or IPv6 address"),
-        ({"block": "a\nb"}, "is not a block name"),
+        ({"block": "a\nb"}, "is not a valid block name"),
         ({"entries": None}, "state is present but all of the following are missing: entries"),
-        ({"entries": [ALPHA, {"address": "10.0.0.2", "names": ["a"]}]}, "a is given two addresses, 10.0.0.1 and 10.0"),
-        ({"entries": [None]}, "entry 1: None is not a mapping of address and names"),
+        ({"entries": [ALPHA, {"address": "10.0.0.2", "names": ["a"]}]}, "a has two addresses, 10.0.0.1 and 10.0"),
+        ({"entries": [None]}, "entry 1: expected a mapping with the keys address and names, got None"),
         (
             {"entries": [{"address": "10.0.0.1"}]},
-            "entry 1: {'address': '10.0.0.1'} is not a mapping of address and names",
+            "entry 1: expected a mapping with the keys address and names, got {'address': '10.0.0.1'}",
         ),
-        ({"entries": {"address": "10.0.0.1", "names": ["a"]}}, "is neither a list nor lines of a hosts file"),
+        ({"entries": {"address": "10.0.0.1", "names": ["a"]}}, "expected a list or text in hosts file format"),
         (
             {"adopt": [{"writer": "blockinfile", "marker": "none"}]},
-            "adopt: the marker 'none' must be a comment with # and contain {mark}",
+            "adopt: the marker 'none' must start with # and contain {mark}",
         ),
         ({"validate": "grep %s '"}, "No closing quotation"),
         ({"validate": "true"}, "validate must contain %s"),
@@ -167,7 +167,7 @@ def test_entries_that_hold_nothing_are_refused(hosts):
     given[3] = json.dumps({"path": str(hosts), "block": "blue", "entries": None})
     done = subprocess.run(given, env=environment(), capture_output=True, text=True, check=False)
     assert json.loads(done.stdout)["msg"] == (
-        "entries: None is neither a list nor lines of a hosts file; write [] for a block without entries"
+        "entries: expected a list or text in hosts file format, got None; use [] for an empty block"
     )
     assert hosts.read_bytes() == USER
 
@@ -180,14 +180,14 @@ def test_entries_can_be_lines_of_a_hosts_file(hosts):
 
 def test_a_name_may_have_two_addresses(hosts):
     result = run(hosts, entries=[ALPHA, {"address": "10.0.0.2", "names": ["A"]}], duplicates="warn")
-    assert warnings(result) == ["entries: entry 2: A is given two addresses, 10.0.0.1 and 10.0.0.2"]
+    assert warnings(result) == ["entries: entry 2: A has two addresses, 10.0.0.1 and 10.0.0.2"]
     assert b"\n10.0.0.1\talpha a\n10.0.0.2\tA\n" in hosts.read_bytes()
 
 
 def test_a_name_with_an_underscore_is_written_and_told(hosts):
     result = run(hosts, entries=[{"address": "10.0.0.1", "names": ["zk_1"]}])
     assert b"\n10.0.0.1\tzk_1\n" in hosts.read_bytes()
-    assert "zk_1: RFC 1123 allows no underscore" in warnings(result)[0]
+    assert "zk_1: RFC 1123 does not allow underscores" in warnings(result)[0]
 
 
 PYTHONS = sorted(
@@ -219,7 +219,7 @@ def test_the_machines_own_name_on_a_loopback_line_is_told(hosts):
     name = os.uname().nodename
     hosts.write_bytes(b"127.0.1.1 %s.corp.example.org\n" % name.encode())
     (told,) = warnings(run(hosts, entries=[{"address": "198.51.100.1", "names": [name]}], loopback="release"))
-    assert told.startswith(f"line 1 keeps {name}.corp.example.org on 127.0.1.1: ")
+    assert told.startswith(f"line 1 still maps {name}.corp.example.org to 127.0.1.1: ")
     assert warnings(run(hosts, entries=[{"address": "198.51.100.1", "names": ["alpha"]}], block="red")) == []
 
 
@@ -232,7 +232,9 @@ def test_a_block_of_somebody_else_survives_an_adoption_that_stays_configured(hos
     for state in ("present", "absent"):
         result = run(hosts, adopt=adopt, state=state)
         assert foreign in hosts.read_bytes()
-        assert ["has none of the names" in told for told in warnings(result)] == [True] * (state == "present")
+        assert ["contains none of the requested names" in told for told in warnings(result)] == [True] * (
+            state == "present"
+        )
 
 
 @pytest.mark.slow
@@ -276,7 +278,7 @@ def test_a_missing_file_is_created_and_told(tmp_path):
     result = run(tmp_path / "hosts")
     assert (tmp_path / "hosts").read_bytes() == BLOCK
     assert (tmp_path / "hosts").stat().st_mode & 0o777 == 0o644
-    assert "did not exist and is created" in warnings(result)[0]
+    assert "does not exist and will be created" in warnings(result)[0]
     assert run(tmp_path / "none", entries=None, state="absent")["changed"] is False
     assert not (tmp_path / "none").exists()
 
@@ -358,8 +360,8 @@ def test_the_resolver_reads_what_was_written(hosts):
 @pytest.mark.parametrize(
     ("value", "loopback", "told"),
     [
-        ("true", "warn", "write {hosts} again"),
-        ("localhost", "release", "own name back on a loopback line"),
+        ("true", "warn", "regenerate {hosts} without this block"),
+        ("localhost", "release", "own name to a loopback address again"),
         ("localhost", "warn", None),
         ("false", "release", None),
     ],
@@ -377,7 +379,7 @@ def test_cloud_init_is_named_when_it_would_undo_the_work(hosts, tmp_path, value,
     if told:
         assert told.format(hosts=hosts) in found
         assert (
-            f"{tmp_path}/etc/cloud/cloud.cfg says manage_etc_hosts: {value}; set manage_etc_hosts: false there" in found
+            f"{tmp_path}/etc/cloud/cloud.cfg sets manage_etc_hosts: {value}; set manage_etc_hosts: false there" in found
         )
     else:
         assert found == ""
@@ -387,7 +389,7 @@ def test_proxmox_is_named_also_when_its_section_is_adopted(hosts, tmp_path):
     hosts.write_text("# --- BEGIN PVE ---\n10.0.0.1 alpha\n# --- END PVE ---\n")
     given = command(hosts, adopt=[{"writer": "blockinfile", "marker": "# --- {mark} PVE ---"}])
     done = subprocess.run([*given, str(hosts), str(tmp_path)], env=environment(), capture_output=True, check=True)
-    assert "create the file /etc/.pve-ignore.hosts" in " ".join(warnings(json.loads(done.stdout)))
+    assert "create /etc/.pve-ignore.hosts" in " ".join(warnings(json.loads(done.stdout)))
     assert hosts.read_bytes() == BLOCK
 
 

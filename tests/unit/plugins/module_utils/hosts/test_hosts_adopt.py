@@ -100,8 +100,8 @@ def test_what_holds_a_name_of_ours_is_adopted(parts, adopt, expected):
         (BIF_BEGIN + b"# only words about alpha\n" + BIF_END, BLOCKINFILE, "the block '# {mark}"),
         (BIF_BEGIN + b"#10.0.0.1 alpha\nxalpha alphax 10.1.1.1 alpha.corp\n" + BIF_END, BLOCKINFILE, "the block '#"),
         (BIF_BEGIN + BIF_END, BLOCKINFILE, "the block '# {mark}"),
-        (HM_ID + OTHER + HM_END, ANY, "the block of vagrant-hostmanager"),
-        (HM_BEGIN + OTHER + HM_END, HOSTMANAGER, "the block of vagrant-hostmanager"),
+        (HM_ID + OTHER + HM_END, ANY, "the vagrant-hostmanager block"),
+        (HM_BEGIN + OTHER + HM_END, HOSTMANAGER, "the vagrant-hostmanager block"),
         (UPDATER_OTHER, HOSTSUPDATER, None),
         (b"# VAGRANT: alpha\n", HOSTSUPDATER, None),
         (b"10.0.0.1 alpha # VAGRANT machine\n", HOSTSUPDATER, None),
@@ -116,7 +116,9 @@ def test_what_holds_no_name_of_ours_stays(foreign, adopt, told):
             (warning,) = plan.warnings
             first, last = before.count(b"\n") + 1, (before + foreign).count(b"\n")
             assert warning.startswith(told)
-            assert f" on lines {first}-{last} has none of the names" in warning
+            assert (
+                f" on lines {first}-{last} was not adopted because it contains none of the requested names" in warning
+            )
         else:
             assert plan.warnings == []
 
@@ -127,11 +129,11 @@ def test_names_that_go_with_an_adopted_block_are_told():
     assert plan.content == USER + BLOCK
     (told,) = plan.warnings
     assert (
-        "on lines 2-6, some names are removed that are not among the entries: licence-server.corp (10.5.5.5); a (10.5.5.6); b "
+        "on lines 2-6 removes names that are not listed in entries: licence-server.corp (10.5.5.5); a (10.5.5.6); b "
         in told
     )
     (told,) = make_plan(UPDATER, request(adopt=[HOSTSUPDATER])).warnings
-    assert told.startswith("with the block of vagrant-hostsupdater on lines 1-1, some names are removed that")
+    assert told.startswith("adopting the vagrant-hostsupdater block on lines 1-1 removes names that")
     assert told.endswith("www.alpha (10.0.0.9)")
 
 
@@ -140,14 +142,14 @@ def test_a_block_of_this_collection_under_another_name_can_be_adopted():
     red = RED_BEGIN + ENTRY + OTHER + RED_END
     plan = make_plan(USER + red, request(adopt=[{**BLOCKINFILE, "marker": "# {mark} aurora.cluster hosts: red"}]))
     assert plan.content == USER + BLOCK
-    assert "some names are removed that are not among the entries: licence-server.corp (10.5.5.5)" in plan.warnings[0]
+    assert "removes names that are not listed in entries: licence-server.corp (10.5.5.5)" in plan.warnings[0]
 
 
 def test_foreign_lines_inside_an_adopted_block_are_told():
     lines = [USER, HM_BEGIN, ENTRY, b"# users note\n", b"10.0.0.3 gone # office\n", b"\n", HM_END]
     plan = make_plan(b"".join(lines), request(adopt=[HOSTMANAGER]))
     assert plan.content == USER + BLOCK
-    assert plan.warnings[0] == "line 4, 5 inside the block of vagrant-hostmanager was not a plain entry and was removed"
+    assert plan.warnings[0] == "removed lines 4, 5 from the vagrant-hostmanager block: only plain host entries are kept"
     assert "gone (10.0.0.3)" in plan.warnings[1]
 
 
@@ -187,7 +189,7 @@ def test_a_line_that_remembers_names_stays_when_it_was_moved_into_the_block():
 
 def test_a_loopback_line_can_be_released_inside_a_block_too():
     """Adoption would take all that stands there."""
-    with pytest.raises(HostsError, match="loopback=release removes them there"):
+    with pytest.raises(HostsError, match="set loopback=release to remove the names from that line"):
         content(BIF_BEGIN, b"127.0.1.1 alpha\n", BIF_END, loopback="fail")
 
 
@@ -205,14 +207,16 @@ def test_a_loopback_line_can_be_released_inside_a_block_too():
     ],
 )
 def test_a_conflict_with_what_can_be_adopted_names_the_item_of_adopt(foreign, item):
-    with pytest.raises(HostsError, match=re.escape(f"(adopt: [{item}] takes over what was written there)")):
+    with pytest.raises(HostsError, match=re.escape(f"(set adopt: [{item}] to take over those entries)")):
         content(USER, foreign, USER)
     (told,) = make_plan(USER + foreign, request(on_conflict="warn")).warnings
-    assert f"(adopt: [{item}] takes over what was written there)" in told
+    assert f"(set adopt: [{item}] to take over those entries)" in told
 
 
 def test_a_section_that_proxmox_writes_again_is_not_to_be_adopted():
-    with pytest.raises(HostsError, match=r"create the file /etc/\.pve-ignore\.hosts, then remove them there") as caught:
+    with pytest.raises(
+        HostsError, match=r"create /etc/\.pve-ignore\.hosts, then remove the names from that section"
+    ) as caught:
         content(b"# --- BEGIN PVE ---\n10.7.7.7 alpha\n# --- END PVE ---\n")
     assert "adopt" not in str(caught.value)
 
@@ -226,29 +230,29 @@ def test_a_section_that_proxmox_writes_again_is_not_to_be_adopted():
     ],
 )
 def test_a_conflict_beside_a_block_is_none_inside_it(lines):
-    with pytest.raises(HostsError, match="remove them there, or set on_conflict to release"):
+    with pytest.raises(HostsError, match="remove the names from that line, or set on_conflict=release"):
         content(*lines)
 
 
 @pytest.mark.parametrize(
     ("parts", "adopt", "told"),
     [
-        ([HM_BEGIN, ENTRY, USER], HOSTMANAGER, "line 1 begins a block of vagrant-hostmanager that has no end"),
-        ([HM_BEGIN, USER, HM_BEGIN, ENTRY, HM_END], HOSTMANAGER, "line 3 begins a block of vagrant-.* in the wrong place"),
-        ([USER, HM_END], HOSTMANAGER, "line 2 ends a block of vagrant-hostmanager in the wrong place"),
-        ([BIF_BEGIN, USER], BLOCKINFILE, "line 1 begins a block '# {mark} ANSIBLE MANAGED BLOCK' that has no end"),
-        ([BIF_BEGIN, BLOCK, BIF_END], BLOCKINFILE, "blue' on lines 2-4 and .* BLOCK' on lines 1-5 are nested"),
-        ([BIF_BEGIN, ENTRY, HM_BEGIN, BIF_END, HM_END], BLOCKINFILE, "lines 1-4 and .* lines 3-5 are nested"),
-        ([HM_BEGIN, BIF_BEGIN, ENTRY, HM_END, BIF_END], BLOCKINFILE, "lines 2-5 and .* lines 1-4 are nested"),
-        ([BIF_BEGIN, HM_ID, ENTRY, HM_END, BIF_END], BLOCKINFILE, "lines 1-5 and .* lines 2-4 are nested"),
-        ([HM_BEGIN, BIF_BEGIN, ENTRY, BIF_END, HM_END], BLOCKINFILE, "lines 2-4 and .* lines 1-5 are nested"),
-        ([HM_BEGIN, BIF_BEGIN, ENTRY, HM_END, BIF_END], HOSTMANAGER, "lines 1-4 and .* lines 2-5 are nested"),
-        ([BIF_BEGIN, UPDATER, BIF_END], HOSTSUPDATER, "lines 2-2 and .* lines 1-3 are nested"),
-        ([BIF_BEGIN, b"# BEGIN x\n", BIF_END], {**BLOCKINFILE, "marker": "# {mark} x"}, "line 2 begins a block '# {mark} x'"),
-        ([USER], {**BLOCKINFILE, "marker": "# no mark"}, r"must be a comment with # and contain \{mark\}"),
-        ([USER], {**BLOCKINFILE, "marker": "; {mark}"}, "must be a comment"),
-        ([USER], {**BLOCKINFILE, "marker": "{mark} # x"}, "must be a comment"),
-        ([USER], {**BLOCKINFILE, "marker": ""}, "must be a comment"),
+        ([HM_BEGIN, ENTRY, USER], HOSTMANAGER, "line 1: the vagrant-hostmanager block has no end marker"),
+        ([HM_BEGIN, USER, HM_BEGIN, ENTRY, HM_END], HOSTMANAGER, "line 3: unexpected start marker for the vagrant-.* block"),
+        ([USER, HM_END], HOSTMANAGER, "line 2: unexpected end marker for the vagrant-hostmanager block"),
+        ([BIF_BEGIN, USER], BLOCKINFILE, "line 1: the block '# {mark} ANSIBLE MANAGED BLOCK' has no end marker"),
+        ([BIF_BEGIN, BLOCK, BIF_END], BLOCKINFILE, "blue' on lines 2-4 and .* BLOCK' on lines 1-5 overlap"),
+        ([BIF_BEGIN, ENTRY, HM_BEGIN, BIF_END, HM_END], BLOCKINFILE, "lines 1-4 and .* lines 3-5 overlap"),
+        ([HM_BEGIN, BIF_BEGIN, ENTRY, HM_END, BIF_END], BLOCKINFILE, "lines 2-5 and .* lines 1-4 overlap"),
+        ([BIF_BEGIN, HM_ID, ENTRY, HM_END, BIF_END], BLOCKINFILE, "lines 1-5 and .* lines 2-4 overlap"),
+        ([HM_BEGIN, BIF_BEGIN, ENTRY, BIF_END, HM_END], BLOCKINFILE, "lines 2-4 and .* lines 1-5 overlap"),
+        ([HM_BEGIN, BIF_BEGIN, ENTRY, HM_END, BIF_END], HOSTMANAGER, "lines 1-4 and .* lines 2-5 overlap"),
+        ([BIF_BEGIN, UPDATER, BIF_END], HOSTSUPDATER, "lines 2-2 and .* lines 1-3 overlap"),
+        ([BIF_BEGIN, b"# BEGIN x\n", BIF_END], {**BLOCKINFILE, "marker": "# {mark} x"}, "line 2: the block '# {mark} x' has no end marker"),
+        ([USER], {**BLOCKINFILE, "marker": "# no mark"}, r"must start with # and contain \{mark\}"),
+        ([USER], {**BLOCKINFILE, "marker": "; {mark}"}, "must start with #"),
+        ([USER], {**BLOCKINFILE, "marker": "{mark} # x"}, "must start with #"),
+        ([USER], {**BLOCKINFILE, "marker": ""}, "must start with #"),
     ],
 )  # fmt: skip
 def test_damaged_blocks_are_not_adopted(parts, adopt, told):
@@ -296,9 +300,12 @@ def test_however_markers_are_mixed_no_line_goes_unnoticed(lines, adopt, state):
     once = [line for line in lines if lines.count(line) == 1 and line != ENTRY]
     assert [line for line in once if line in written] == [line for line in written if line in once]
     gone = {
-        int(number) - 1 for text in plan.warnings if "was removed" in text for number in re.findall(r"[0-9]+", text)
+        int(number) - 1
+        for text in plan.warnings
+        if text.startswith("removed line")
+        for number in re.findall(r"[0-9]+", text)
     }
-    names = " ".join(text for text in plan.warnings if "some names are removed that" in text)
+    names = " ".join(text for text in plan.warnings if "removes names that" in text)
     ours = range(lines.index(BEGIN), lines.index(END)) if BEGIN in lines else ()
     for index, line in enumerate(lines):
         if line in written or index in gone or line in {ENTRY, *(marker for pair in PAIRS for marker in pair)}:

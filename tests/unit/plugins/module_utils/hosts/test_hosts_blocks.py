@@ -43,27 +43,27 @@ def content(*parts, **options):
 @pytest.mark.parametrize(
     ("parts", "told"),
     [
-        ([BEGIN, ENTRY, USER], r"line 1 begins a block .*: blue' that has no end"),
-        ([USER, ENTRY, END], r"line 3 ends a block .*: blue' in the wrong place"),
-        ([BLOCK, USER, BLOCK], r"blue' on lines 1-3 exists a second time, as .* on lines 5-7"),
-        ([BEGIN, ENTRY, USER, BLOCK], r"line 4 begins a block .*: blue' in the wrong place"),
-        ([BLOCK, USER, END], r"line 5 ends a block .*: blue' in the wrong place"),
-        ([BEGIN, RED_BEGIN, RED_END, END], r"blue' on lines 1-4 and .* red' on lines 2-3 are nested"),
-        ([RED_BEGIN, BLOCK, RED_END], r"blue' on lines 2-4 and .* red' on lines 1-5 are nested"),
-        ([RED_BEGIN, BLOCK], r"line 1 begins a block .*: red' that has no end"),
-        ([BEGIN, RED_END], r"line 2 ends a block .*: red' in the wrong place"),
-        ([RED_BEGIN, USER], r"line 1 begins a block .*: red' that has no end"),
-        ([BEGIN.lower(), END], r"line 1 looks like a marker"),
-        ([USER, b" " + BEGIN, END], r"line 2 looks like a marker"),
-        ([BEGIN, b"## END aurora.cluster hosts: blue\n"], r"line 2 looks like a marker"),
-        ([b"# BEGIN aurora.cluster hosts:\n", END], r"line 1 looks like a marker"),
-        ([b"# BEGIN aurora.cluster hosts: a b\n", END], r"line 1 looks like a marker"),
-        ([BEGIN, HM_BEGIN, HM_END, END], r"lines 1-4 and the block of vagrant-hostmanager on lines 2-3 are nested"),
-        ([HM_BEGIN, BLOCK, HM_END], r"lines 2-4 and the block of vagrant-hostmanager on lines 1-5 are nested"),
-        ([BEGIN, BIF_BEGIN, ENTRY, END, USER, BIF_END], r"lines 1-4 and .* MANAGED BLOCK' on lines 2-6 are nested"),
-        ([BIF_BEGIN, USER, BEGIN, BIF_END, END], r"lines 3-5 and .* MANAGED BLOCK' on lines 1-4 are nested"),
-        ([BEGIN, BIF_BEGIN, USER, BIF_END, END], r"lines 1-5 and .* MANAGED BLOCK' on lines 2-4 are nested"),
-        ([BIF_BEGIN, USER, BLOCK, BIF_END], r"lines 3-5 and .* MANAGED BLOCK' on lines 1-6 are nested"),
+        ([BEGIN, ENTRY, USER], r"line 1: the block .*: blue' has no end marker"),
+        ([USER, ENTRY, END], r"line 3: unexpected end marker for the block .*: blue'"),
+        ([BLOCK, USER, BLOCK], r"blue' on lines 5-7 is a duplicate of .* on lines 1-3"),
+        ([BEGIN, ENTRY, USER, BLOCK], r"line 4: unexpected start marker for the block .*: blue'"),
+        ([BLOCK, USER, END], r"line 5: unexpected end marker for the block .*: blue'"),
+        ([BEGIN, RED_BEGIN, RED_END, END], r"blue' on lines 1-4 and .* red' on lines 2-3 overlap"),
+        ([RED_BEGIN, BLOCK, RED_END], r"blue' on lines 2-4 and .* red' on lines 1-5 overlap"),
+        ([RED_BEGIN, BLOCK], r"line 1: the block .*: red' has no end marker"),
+        ([BEGIN, RED_END], r"line 2: unexpected end marker for the block .*: red'"),
+        ([RED_BEGIN, USER], r"line 1: the block .*: red' has no end marker"),
+        ([BEGIN.lower(), END], r"line 1: malformed .* block marker"),
+        ([USER, b" " + BEGIN, END], r"line 2: malformed .* block marker"),
+        ([BEGIN, b"## END aurora.cluster hosts: blue\n"], r"line 2: malformed .* block marker"),
+        ([b"# BEGIN aurora.cluster hosts:\n", END], r"line 1: malformed .* block marker"),
+        ([b"# BEGIN aurora.cluster hosts: a b\n", END], r"line 1: malformed .* block marker"),
+        ([BEGIN, HM_BEGIN, HM_END, END], r"lines 1-4 and the vagrant-hostmanager block on lines 2-3 overlap"),
+        ([HM_BEGIN, BLOCK, HM_END], r"lines 2-4 and the vagrant-hostmanager block on lines 1-5 overlap"),
+        ([BEGIN, BIF_BEGIN, ENTRY, END, USER, BIF_END], r"lines 1-4 and .* MANAGED BLOCK' on lines 2-6 overlap"),
+        ([BIF_BEGIN, USER, BEGIN, BIF_END, END], r"lines 3-5 and .* MANAGED BLOCK' on lines 1-4 overlap"),
+        ([BEGIN, BIF_BEGIN, USER, BIF_END, END], r"lines 1-5 and .* MANAGED BLOCK' on lines 2-4 overlap"),
+        ([BIF_BEGIN, USER, BLOCK, BIF_END], r"lines 3-5 and .* MANAGED BLOCK' on lines 1-6 overlap"),
     ],
 )  # fmt: skip
 @pytest.mark.parametrize("state", ["present", "absent"])
@@ -99,25 +99,25 @@ def test_foreign_lines_inside_the_block_are_named():
     plan = make_plan(BEGIN + b"# mine\n" + ENTRY + USER + b"nonsense\n" + END, request())
     assert plan.content == BLOCK
     assert plan.warnings == [
-        "line 2, 5 inside the block '# {mark} aurora.cluster hosts: blue' was not a plain entry and was removed"
+        "removed lines 2, 5 from the block '# {mark} aurora.cluster hosts: blue': only plain host entries are kept"
     ]
 
 
 @pytest.mark.parametrize("name", ["", "a b", "-a", "a\n", "a]", "a=b", "a" * 64, "bücher"])
 def test_block_names_that_could_break_a_marker_are_refused(name):
-    with pytest.raises(HostsError, match="not a block name"):
+    with pytest.raises(HostsError, match="not a valid block name"):
         check_block_name(name)
 
 
 def test_a_conflict_is_refused_with_the_line_and_what_to_do():
     with pytest.raises(HostsError) as caught:
         content(USER, b"10.7.7.7 x Alpha\n")
-    assert "line 2 gives alpha the address 10.7.7.7, and the resolver" in str(caught.value)
-    assert "(remove them there, or set on_conflict to release)" in str(caught.value)
+    assert "line 2 maps alpha to 10.7.7.7, and the resolver" in str(caught.value)
+    assert "(remove the names from that line, or set on_conflict=release)" in str(caught.value)
 
 
 def test_of_many_conflicts_the_first_are_named():
-    with pytest.raises(HostsError, match=r"line 10 gives alpha [^;]*; and 90 more$"):
+    with pytest.raises(HostsError, match=r"line 10 maps alpha [^;]*; and 90 more$"):
         content(b"10.9.9.9 alpha\n" * 100)
 
 
@@ -125,7 +125,7 @@ def test_a_conflict_can_be_told_or_released():
     line = b"10.7.7.7 x alpha\n"
     plan = make_plan(line, request(on_conflict="warn"))
     assert plan.content == line + BLOCK
-    assert "line 1 gives alpha the address 10.7.7.7, and the resolver uses" in plan.warnings[0]
+    assert "line 1 maps alpha to 10.7.7.7, and the resolver uses" in plan.warnings[0]
     plan = make_plan(line, request(on_conflict="release"))
     assert plan.content == b"10.7.7.7 x # aurora.cluster released [blue=alpha] from 2: 10.7.7.7 x alpha\n" + BLOCK
     assert plan.released == [{"line": 1, "address": "10.7.7.7", "names": ["alpha"]}]
@@ -141,11 +141,11 @@ def test_the_same_address_elsewhere_is_no_conflict():
 def test_another_block_is_never_reached_into():
     red = RED_BEGIN + b"10.7.7.7\talpha\n" + RED_END
     for policy in ("fail", "release"):
-        with pytest.raises(HostsError, match=r"line 2 gives alpha the address 10\.7\.7\.7 in the block 'red'"):
+        with pytest.raises(HostsError, match=r"line 2 maps alpha to 10\.7\.7\.7 in the block 'red'"):
             content(red, on_conflict=policy)
     assert content(red, on_conflict="warn") == red + BLOCK
     loopback = red.replace(b"10.7.7.7", b"127.0.0.1")
-    with pytest.raises(HostsError, match=r"line 2 gives alpha the address 127\.0\.0\.1 in the block 'red'"):
+    with pytest.raises(HostsError, match=r"line 2 maps alpha to 127\.0\.0\.1 in the block 'red'"):
         content(loopback, loopback="release")
     # nor where the line looks like another program's
     for foreign in (b"10.7.7.7 alpha # VAGRANT: 1b2c\n", b"# BEGIN x\n10.7.7.7 alpha\n# END x\n"):
@@ -155,7 +155,7 @@ def test_another_block_is_never_reached_into():
 
 def test_the_block_of_a_cluster_that_has_a_new_name_is_told_with_what_removes_it():
     (told,) = make_plan(RED_BEGIN + ENTRY + RED_END, request()).warnings
-    assert told.startswith("the block '# {mark} aurora.cluster hosts: red' on lines 1-3 has exactly the same entries")
+    assert told.startswith("the block '# {mark} aurora.cluster hosts: red' on lines 1-3 has identical entries")
     assert "aurora.cluster.hosts_absent -e hosts_block=red -e firewall_enabled=false" in told
     with pytest.raises(HostsError, match="hosts_absent -e hosts_block=red -e firewall_enabled=false"):
         content(RED_BEGIN + b"10.7.7.7\talpha\n" + RED_END)
@@ -165,10 +165,10 @@ def test_kept_loopback_names_are_told():
     line = b"127.0.1.1 alpha\n"
     plan = make_plan(line, request())
     assert plan.content == line + BLOCK
-    assert "line 1 gives alpha the address 127.0.1.1" in plan.warnings[0]
-    assert "loopback=release removes them there" in plan.warnings[0]
+    assert "line 1 maps alpha to 127.0.1.1" in plan.warnings[0]
+    assert "set loopback=release to remove the names from that line" in plan.warnings[0]
     with pytest.raises(
-        HostsError, match=r"line 1 gives alpha the address 127\.0\.1\.1, .* \(loopback=release removes them"
+        HostsError, match=r"line 1 maps alpha to 127\.0\.1\.1, .* \(set loopback=release to remove the names"
     ):
         content(line, loopback="fail")
 
@@ -200,8 +200,8 @@ def test_a_block_whose_names_are_all_others_is_told():
     """As when two inventories share a block's name."""
     plan = make_plan(USER + BLOCK, request(["beta", "gamma"], address="10.0.0.2"))
     (told,) = plan.warnings
-    assert told.startswith("none of the former names in the block 'blue' is among the entries: alpha (10.0.0.1). ")
-    assert "give each a block name of its own (hosts_block or aurora_cluster_name)" in told
+    assert told.startswith("all previous names in the block 'blue' are being replaced: alpha (10.0.0.1). ")
+    assert "give each inventory its own block name (hosts_block or aurora_cluster_name)" in told
     assert make_plan(USER + BLOCK, request(["beta", "ALPHA"], address="10.0.0.2")).warnings == []
     assert make_plan(USER + BEGIN + END, request(["beta"])).warnings == []
     assert make_plan(USER + BLOCK, request()._replace(entries=[])).warnings == []
@@ -213,7 +213,7 @@ def test_names_that_are_kept_hide_no_other_inventory():
     plan = make_plan(here, keep_reached(here, request(["beta"], "10.0.0.2"), [b"zk://alpha:2181"]))
     assert plan.content == BEGIN + ENTRY + b"10.0.0.2\tbeta\n" + END
     (told,) = plan.warnings
-    assert told.startswith("none of the former names in the block 'blue' is among the entries: alpha (10.0.0.1); ")
+    assert told.startswith("all previous names in the block 'blue' are being replaced: alpha (10.0.0.1); ")
 
 
 @pytest.mark.parametrize("name", [b"localhost", b"ip6-localhost", b"old-", b"7"])
@@ -269,7 +269,7 @@ def test_the_machines_own_name_on_a_loopback_line_is_told(hostname, names, line,
         (told,) = plan.warnings
         address = line.split()[0].decode().replace("::ffff:", "")
         assert told.startswith(
-            f"line 2 keeps {left} on {address}: other machines cannot reach a daemon that listens at such a name of this machine"
+            f"line 2 still maps {left} to {address}: a daemon that binds to this name will be unreachable from other machines"
         )
         assert "hosts_aliases" in told
     else:
@@ -281,14 +281,16 @@ def test_the_machines_own_name_on_a_loopback_line_is_told(hostname, names, line,
 def test_the_own_name_is_told_where_loopback_names_stay_too():
     plan = make_plan(b"127.0.1.1 zk1.corp zk1\n", request(["zk1"], hostname="zk1"))
     assert len(plan.warnings) == 2
-    assert plan.warnings[0].startswith("line 1 gives zk1 the address 127.0.1.1")
-    assert plan.warnings[1].startswith("line 1 keeps zk1.corp on 127.0.1.1: ")
+    assert plan.warnings[0].startswith("line 1 maps zk1 to 127.0.1.1")
+    assert plan.warnings[1].startswith("line 1 still maps zk1.corp to 127.0.1.1: ")
 
 
 def test_the_own_name_is_told_once_and_only_to_a_machine_among_the_entries():
     lines = b"127.0.0.1 ads.a.com\n127.0.0.1 ads.b.com\n"
     (told,) = make_plan(lines, request(hostname="ads")).warnings
-    assert told.startswith("line 1 keeps ads.a.com on 127.0.0.1; line 2 keeps ads.b.com on 127.0.0.1: other machines")
+    assert told.startswith(
+        "line 1 still maps ads.a.com to 127.0.0.1; line 2 still maps ads.b.com to 127.0.0.1: a daemon that binds"
+    )
     assert make_plan(lines, request(hostname="ads", is_among=lambda: False)).warnings == []
 
 
@@ -305,7 +307,9 @@ def test_a_loopback_address_in_ipv6_clothes_is_one():
 def test_a_damaged_memory_is_refused_with_its_line():
     here = content(b"127.0.1.1 alpha\n", loopback="release").replace(b"[blue=alpha]", b"")
     for state in ("present", "absent"):
-        with pytest.raises(HostsError, match=r"^line 1 notes names .* but no longer says which: .* write the line as"):
+        with pytest.raises(
+            HostsError, match=r"^line 1 has a malformed 'aurora\.cluster released' comment: .* restore the line"
+        ):
             content(here, state=state)
 
 

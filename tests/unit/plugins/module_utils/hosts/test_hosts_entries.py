@@ -105,12 +105,14 @@ def test_the_names_of_the_machine_itself_are_refused(name):
 
 @pytest.mark.parametrize("name", ["zk_1", "_zk", "zk_", "a_b.example.org", "_"])
 def test_a_hosts_file_may_have_underscores(name):
-    with pytest.raises(HostsError, match="is not a host name"):
+    with pytest.raises(HostsError, match="is not a valid host name"):
         check_name(name)
     assert check_name(name, underscores=True) == name
     told = []
     assert normalise([entry("10.0.0.1", "a", name)], warn=told.append) == [("10.0.0.1", ("a", name))]
-    assert told == [f"entries: {name}: RFC 1123 allows no underscore in a host name, and Java programs refuse it"]
+    assert told == [
+        f"entries: {name}: RFC 1123 does not allow underscores in host names, and Java programs reject them"
+    ]
 
 
 @pytest.mark.slow
@@ -151,7 +153,7 @@ def test_the_order_of_the_entries_does_not_matter():
 
 
 def test_one_name_on_two_addresses_of_a_family_is_refused():
-    told = r"entry 2: A is given two addresses, 10\.0\.0\.1 and 10\.0\.0\.2 \(duplicates=warn allows both\)"
+    told = r"entry 2: A has two addresses, 10\.0\.0\.1 and 10\.0\.0\.2 \(set duplicates=warn to allow both\)"
     with pytest.raises(HostsError, match=told):
         normalise([entry("10.0.0.1", "a"), entry("10.0.0.2", "A")])
 
@@ -164,8 +166,8 @@ def test_one_name_on_two_addresses_of_a_family_can_be_told():
         ("10.0.0.2", ("A", "b")),
         ("fd00::1", ("a",)),
     ]
-    assert told == ["entries: entry 2: A is given two addresses, 10.0.0.1 and 10.0.0.2"]
-    with pytest.raises(HostsError, match=r"^entries: entry 5: 'b c' is not a host name: [^;]*$"):
+    assert told == ["entries: entry 2: A has two addresses, 10.0.0.1 and 10.0.0.2"]
+    with pytest.raises(HostsError, match=r"^entries: entry 5: 'b c' is not a valid host name: [^;]*$"):
         normalise([*asked, entry("10.0.0.3", "b c")], "warn", told.append)
 
 
@@ -177,33 +179,33 @@ def test_lines_of_a_hosts_file_are_entries():
     text = "# ours\nfd00::2 b\n\n  10.0.0.9\tb  b.example.org \r\n10.0.0.10 c# note"
     assert normalise(text) == [("10.0.0.9", ("b", "b.example.org")), ("10.0.0.10", ("c",)), ("fd00::2", ("b",))]
     assert normalise([]) == []
-    with pytest.raises(HostsError, match=r"entry 1: 10\.0\.0\.1 has no names; entry 2: '\*' is not a host name"):
+    with pytest.raises(HostsError, match=r"entry 1: 10\.0\.0\.1 has no names; entry 2: '\*' is not a valid host name"):
         normalise("10.0.0.1\n10.0.0.2 a *")
 
 
 @pytest.mark.parametrize(
     ("asked", "told"),
     [
-        (None, r"entries: None is neither a list nor lines of a hosts file; write \[\]"),
-        (7, "entries: 7 is neither"),
-        ("", "entries: '' is neither a list nor lines"),  # what an empty template gives
-        (" \n", r"entries: ' \\n' is neither a list nor lines"),
-        ("# a\n", r"entries: '# a\\n' is neither a list nor lines"),
-        ({"address": "10.0.0.1", "names": ["a"]}, "is neither a list nor lines of a hosts file"),
-        ([None], "entry 1: None is not a mapping of address and names"),
-        (["10.0.0.1 a"], "entry 1: '10.0.0.1 a' is not a mapping"),
-        ([{}], "entry 1: {} is not a mapping"),
-        ([{"address": "10.0.0.1"}], "is not a mapping of address and names"),
-        ([{"names": ["a"]}], "is not a mapping of address and names"),
-        ([{"address": "10.0.0.1", "names": ["a"], "name": "b"}], "is not a mapping of address and names"),
+        (None, r"entries: expected a list or text in hosts file format, got None; use \[\]"),
+        (7, "entries: expected a list or text in hosts file format, got 7"),
+        ("", "entries: expected a list or text in hosts file format, got ''"),  # what an empty template gives
+        (" \n", r"entries: expected a list or text in hosts file format, got ' \\n'"),
+        ("# a\n", r"entries: expected a list or text in hosts file format, got '# a\\n'"),
+        ({"address": "10.0.0.1", "names": ["a"]}, "expected a list or text in hosts file format"),
+        ([None], "entry 1: expected a mapping with the keys address and names, got None"),
+        (["10.0.0.1 a"], "entry 1: expected a mapping with the keys address and names, got '10.0.0.1 a'"),
+        ([{}], "entry 1: expected a mapping with the keys address and names, got {}"),
+        ([{"address": "10.0.0.1"}], "expected a mapping with the keys address and names"),
+        ([{"names": ["a"]}], "expected a mapping with the keys address and names"),
+        ([{"address": "10.0.0.1", "names": ["a"], "name": "b"}], "expected a mapping with the keys address and names"),
         ([entry("10.0.0.1", "a"), {"address": "10.0.0.1", "names": None}], "entry 2: names: None is not a list"),
         ([{"address": "10.0.0.1", "names": "a"}], "entry 1: names: 'a' is not a list"),
-        ([entry("10.0.0.1", None)], "entry 1: names: None is not text: put it in quotation marks"),
-        ([entry("10.0.0.1", "a", 7)], "entry 1: names: 7 is not text"),
-        ([entry("10.0.0.1", ["a"])], r"entry 1: names: \['a'\] is not text"),
+        ([entry("10.0.0.1", None)], "entry 1: names: None is not a string: put it in quotes"),
+        ([entry("10.0.0.1", "a", 7)], "entry 1: names: 7 is not a string"),
+        ([entry("10.0.0.1", ["a"])], r"entry 1: names: \['a'\] is not a string"),
         ([entry(None, "a")], "entry 1: 'None' is not an IPv4 or IPv6 address"),
         ([entry(["10.0.0.1"], "a")], "is not an IPv4 or IPv6 address"),
-        ([entry("10.0.0.1", "")], "entry 1: '' is not a host name"),
+        ([entry("10.0.0.1", "")], "entry 1: '' is not a valid host name"),
     ],
 )
 def test_what_is_no_entry_is_named(asked, told):
@@ -216,7 +218,7 @@ def test_all_problems_are_reported_at_once():
         normalise([entry("10.0.0.300", "a"), entry("10.0.0.1"), entry("10.0.0.2", "b c")] + [entry("x", "a")] * 10)
     assert "entry 1: '10.0.0.300' is not" in str(caught.value)
     assert "entry 2: 10.0.0.1 has no names" in str(caught.value)
-    assert "entry 3: 'b c' is not a host name" in str(caught.value)
+    assert "entry 3: 'b c' is not a valid host name" in str(caught.value)
     assert "and 3 more" in str(caught.value)
 
 

@@ -122,7 +122,7 @@ def test_other_blanks_are_no_edit(original, change):
     ],
 )
 def test_a_memory_that_no_longer_says_what_it_was_is_refused(body):
-    with pytest.raises(HostsError, match="no longer says which"):
+    with pytest.raises(HostsError, match=r"malformed 'aurora\.cluster released' comment"):
         give_names_back(body)
 
 
@@ -145,7 +145,7 @@ def test_addresses_are_read_as_the_resolver_reads_them(token, address):
 )
 def test_a_long_line_that_remembers_nothing_costs_no_time(body):
     begun = time.process_time()
-    with pytest.raises(HostsError, match="no longer says which"):
+    with pytest.raises(HostsError, match=r"malformed 'aurora\.cluster released' comment"):
         give_names_back(body)
     assert time.process_time() - begun < 1
 

@@ -27,7 +27,9 @@ def test_the_lock_is_exclusive_and_leaves_nothing(hosts, monkeypatch):
     with locked(hosts) as (_fd, path):
         assert sorted(os.listdir(os.path.dirname(hosts))) == [NEW, "hosts"]
         assert os.path.basename(path) == NEW
-        told = f"{path} has been locked by another run for 0.2 seconds; fuser -v {path} shows which"
+        told = (
+            f"timed out after 0.2 s waiting for another run to unlock {path}; to find the process, run: fuser -v {path}"
+        )
         with pytest.raises(HostsError, match=told), locked(hosts):
             pass
     with locked(hosts):
@@ -114,7 +116,7 @@ def test_where_nothing_can_be_created_the_directory_is_locked(hosts, monkeypatch
     monkeypatch.setattr(write, "LOCK_SECONDS", 0.2)
     with locked(hosts) as (_fd, path):
         assert path == os.path.dirname(hosts)
-        with pytest.raises(HostsError, match=f"{path} has been locked"), locked(hosts):
+        with pytest.raises(HostsError, match=f"waiting for another run to unlock {path};"), locked(hosts):
             pass
     with locked(hosts):
         pass

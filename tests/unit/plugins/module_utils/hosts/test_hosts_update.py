@@ -90,7 +90,7 @@ def test_a_file_that_never_rests_is_left_to_the_other_program(module, hosts, mon
             stream.write(b"x\n")
         return SimpleNamespace(content=old + b"block\n")
 
-    with pytest.raises(ChangedError, match="What they wrote stands: run this again"):
+    with pytest.raises(ChangedError, match="Their changes have been preserved; try again"):
         update(module, hosts, make_plan, backup=True)
     assert set(read(hosts)[len(OLD) :]) == set(b"x\n")
     assert os.listdir(os.path.dirname(hosts)) == ["hosts"]

@@ -19,9 +19,9 @@ def plan(content, entries, state="present"):
 @pytest.mark.parametrize(
     ("line", "address", "told"),
     [
-        ("192.0.2.22 old-box", "192.0.2.22", "line 2 gives 192.0.2.22 the name old-box, which leads to agent7 now"),
-        ("192.0.2.22\told old-box # x\r", "192.0.2.22", "line 2 gives 192.0.2.22 the name old old-box, which"),
-        ("FD00:0::7 old-box", "fd00::7", "line 2 gives fd00::7 the name old-box, which"),
+        ("192.0.2.22 old-box", "192.0.2.22", "line 2 maps old-box to 192.0.2.22, which now belongs to agent7"),
+        ("192.0.2.22\told old-box # x\r", "192.0.2.22", "line 2 maps old old-box to 192.0.2.22, which"),
+        ("FD00:0::7 old-box", "fd00::7", "line 2 maps old-box to fd00::7, which"),
     ],
 )
 def test_a_name_of_the_former_machine(line, address, told):
@@ -29,7 +29,7 @@ def test_a_name_of_the_former_machine(line, address, told):
     first = plan(content, {address: "agent7"})
     (warning,) = first.warnings
     assert warning.startswith(told)
-    assert warning.endswith("remove the line")
+    assert warning.endswith("If the line refers to a different machine, remove it")
     assert first.content.startswith(content.encode()), "it is somebody's own line"
     assert plan(first.content.decode(), {address: "agent7"}).warnings == [], "it was told"
 
@@ -44,7 +44,7 @@ def test_a_machine_that_joins_a_cluster_at_an_address_that_was_used():
 def test_a_name_in_the_block_of_another_cluster():
     content = BLOCK.replace("blue", "green").format("192.0.2.22\told-box\n")
     (warning,) = plan(content, {"192.0.2.22": "agent7"}).warnings
-    assert warning.startswith("line 2 in the block 'green' gives 192.0.2.22 the name old-box")
+    assert warning.startswith("line 2 in the block 'green' maps old-box to 192.0.2.22")
 
 
 @pytest.mark.parametrize(

@@ -23,7 +23,7 @@ def told(content, tmp_path, path="/somewhere/hosts", hosts="/etc/hosts", loopbac
 def test_proxmox_is_named_unless_it_was_told_to_keep_the_file(tmp_path):
     content = b"127.0.0.1 localhost\n# --- BEGIN PVE ---\n127.0.1.1 zk1\n# --- END PVE ---\n"
     (said,) = told(content, tmp_path, path="/etc/hosts")
-    assert "create the file /etc/.pve-ignore.hosts" in said
+    assert "create /etc/.pve-ignore.hosts" in said
     (tmp_path / "etc").mkdir()
     (tmp_path / "etc/.pve-ignore.hosts").touch()
     assert told(content, tmp_path, path="/etc/hosts") == []
@@ -47,7 +47,7 @@ def test_wsl_is_named_unless_it_was_told_to_keep_the_file(tmp_path, conf, keeps)
     for content in (WSL, WSL.replace(b"\n", b"\r\n")):
         found = told(content, tmp_path)
         assert len(found) == (not keeps)
-        assert keeps or "set generateHosts = false in the section [network] of /etc/wsl.conf" in found[0]
+        assert keeps or "set generateHosts = false in the [network] section of /etc/wsl.conf" in found[0]
 
 
 @pytest.mark.parametrize(
@@ -73,7 +73,9 @@ def test_wsl_is_named_unless_it_was_told_to_keep_the_file(tmp_path, conf, keeps)
 )
 def test_a_file_that_says_whose_it_is_is_believed(tmp_path, header, expected):
     found = told(header.encode() + b"\n127.0.1.1 vm\n", tmp_path)
-    assert [text.endswith("again without this block; give it the names too") for text in found] == [True] * expected
+    assert [
+        text.endswith("overwrite this block; add the names to that program's configuration as well") for text in found
+    ] == [True] * expected
 
 
 def test_long_files_cost_no_time(tmp_path):
@@ -92,7 +94,7 @@ def test_a_hosts_file_that_is_mounted_is_the_engines_of_a_container(tmp_path):
     assert told(b"", tmp_path, "/etc/hosts") == []
     mounts.write_text("/dev/vda1 /etc/hosts ext4 rw 0 0\n")
     (found,) = told(b"", tmp_path, "/etc/hosts")
-    assert "whose engine writes it again" in found
+    assert "container engine that will overwrite this block" in found
     assert told(b"", tmp_path) == []
 
 

@@ -62,10 +62,10 @@ def test_1_a_missing_end_marker_costs_the_users_lines():
     damaged = f"{LOCALHOST}{START}\n10.0.5.2\tfry\n10.9.9.9 printer\n".encode()
     assert b"printer" not in hostmanager(hostmanager(damaged, FRY), FRY)
 
-    with pytest.raises(HostsError, match="line 2 begins a block of vagrant-hostmanager that has no end"):
+    with pytest.raises(HostsError, match="line 2: the vagrant-hostmanager block has no end marker"):
         ours(damaged)
     own = damaged.replace(START.encode(), (BEGIN + "blue").encode())
-    with pytest.raises(HostsError, match=r"line 2 begins a block .* hosts: blue' that has no end"):
+    with pytest.raises(HostsError, match=r"line 2: the block .* hosts: blue' has no end marker"):
         ours(own)
 
 
@@ -93,7 +93,7 @@ def test_4_a_name_can_bring_the_old_block_back():
     before = hostmanager(LOCALHOST.encode(), [("10.0.0.99", ["old"])])
     assert b"10.0.0.99\told" in hostmanager(before, [("10.0.5.2", [r"\0"])])
 
-    with pytest.raises(HostsError, match="is not a host name"):
+    with pytest.raises(HostsError, match="is not a valid host name"):
         ours(before, [("10.0.5.2", [r"\0"])])
 
 
