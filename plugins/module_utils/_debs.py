@@ -74,5 +74,5 @@ def listed(directory: str) -> dict[str, str]:
     lines = [line.strip() for line in text.split("\n") if line.strip() and not line.startswith("#")]
     found = [match for match in map(LISTED.fullmatch, lines) if match]
     if lines and not found:
-        raise ValueError("none of its lines has a checksum and a name as sha256sum writes them")
+        raise ValueError("the file has no lines in sha256sum format")
     return {match["name"] or match["tagged"]: (match["sum"] or match["tag"]).lower() for match in found}

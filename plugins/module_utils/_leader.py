@@ -51,9 +51,9 @@ def answer_to(host: str, port: int, call: str, arguments: dict) -> dict:
         except ValueError as error:
             raise Declined(str(error)) from None
     if status in (307, 503):
-        raise Absent(f"{host}:{port} " + ("does not lead" if status == 307 else "knows no leader yet"))
+        raise Absent(f"{host}:{port} " + ("is not the leader" if status == 307 else "reports no leader yet"))
     if status != 200:
-        raise Declined(f"{host}:{port}: /api answered {call} with status {status}")
+        raise Declined(f"{host}:{port}: /api returned HTTP {status} for {call}")
     values = wire.unpack(body, wire.JSON).values
     answer = values.get("success", {"details": [values]})
     if answer.get("responseCode") == "ERROR_TRANSIENT":
@@ -96,5 +96,5 @@ class Leader:
                     self.places.insert(0, place)  # the next call tries it first
                     return found
             if time.monotonic() > end:
-                raise Absent(f"No Aurora scheduler is leading. {'; '.join(said)}")
+                raise Absent(f"No leading Aurora scheduler found. {'; '.join(said)}")
             time.sleep(PAUSE)

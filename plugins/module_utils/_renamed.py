@@ -15,8 +15,8 @@ REMOVAL = "2.0.0"
 RENAMED = {
     "entry point": {"probe": "look"},
     "filter": {
-        "cluster_units(group_names)": "cluster_units(groups, hostvars) of a machine",
-        "machine_problems(groups, seen, hosts)": "machine_problems(groups, hosts) of what machine_info says",
+        "cluster_units(group_names)": "cluster_units(groups, hostvars), applied to a machine",
+        "machine_problems(groups, seen, hosts)": "machine_problems(groups, hosts), applied to the machine_info results",
     },
     # Parts of other playbooks, which 0.2 offered without a page on them.
     "playbook": {
@@ -50,7 +50,7 @@ def current(kind: str, name: str, deprecate: Callable[..., object]) -> str:
     """Return what a thing is called now; where that is another name, tell it by AnsibleModule.deprecate or Display.deprecated."""
     new = RENAMED[kind].get(name, name)
     if new != name:
-        tell(f"the {kind} {name} is now called {new}", deprecate)
+        tell(f"the {kind} {name} has been renamed to {new}", deprecate)
     return new
 
 

@@ -31,5 +31,5 @@ def decode(data: bytes, usual: str = "utf-8") -> str:
         ) from None
     if "\0" in text:
         line = text.count("\n", 0, text.index("\0")) + 1
-        raise ValueError(f"line {line} has zero bytes, as UTF-16 without its mark has: save the file as UTF-8")
+        raise ValueError(f"line {line} contains NUL bytes (possibly UTF-16 without a BOM): save the file as UTF-8")
     return text.replace("\r\n", "\n").replace("\r", "\n")

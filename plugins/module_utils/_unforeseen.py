@@ -40,8 +40,8 @@ def described(plugin: str, error: BaseException, machine: str = "", component: s
     ours = [call for call in traceback.extract_tb(trace) if Path(call.filename).is_relative_to(COLLECTION)]
     place = f" ({Path(ours[-1].filename).relative_to(COLLECTION)}, line {ours[-1].lineno})" if ours else ""
     return (
-        f"{plugin} failed with an unknown error{' at ' if any(about) else ''}{', '.join(filter(None, about))}: "
-        f"{type(error).__name__}: {error}{place}. To report it, send this message, your command and its output from the plan on"
+        f"{plugin} failed with an unknown error{' on ' if any(about) else ''}{', '.join(filter(None, about))}: "
+        f"{type(error).__name__}: {error}{place}. To report it, include this message, the command you ran, and its output from the plan onward"
     )
 
 
@@ -62,7 +62,8 @@ def reported(main: Callable[[], None]) -> Callable[[], None]:
             component = module.params.get("component") or module.params.get("role") or ""
             said = described(f"aurora.cluster.{module._name.rpartition('.')[2]}", error, platform.node(), component)
             module.fail_json(  # which hides passwords
-                msg=f"{said}, and the output of `ansible-galaxy collection list aurora.cluster`. CONTRIBUTING.md of the collection says where. "
+                msg=f"{said}. Also include the output of `ansible-galaxy collection list aurora.cluster`. "
+                "See the collection's CONTRIBUTING.md for where to report it. "
                 f"Versions: ansible-core {core}, Python {platform.python_version()}."
             )
 

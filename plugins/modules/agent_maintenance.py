@@ -8,10 +8,10 @@ DOCUMENTATION = r"""
 module: agent_maintenance
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.2.0
-short_description: Drain Mesos agents, give them tasks again, or deregister them
+short_description: Drain, reactivate or deregister Mesos agents
 description:
-  - Runs on any machine that reaches the masters and schedulers.
-  - To drain agents, the module has Aurora move its tasks (C(drainHosts)), if there are O(schedulers), and then has Mesos end the remaining tasks
+  - Runs on any machine that can reach the masters and schedulers.
+  - To drain agents, the module has Aurora move its tasks (C(drainHosts)), if there are O(schedulers), and then has Mesos kill the remaining tasks
     (C(DRAIN_AGENT)). It waits until the agents have no tasks, and shows on the terminal how many are left.
   - If the time runs out, the agents continue to drain. Run the same task again to continue waiting, or use V(active) to cancel the draining.
 options:
@@ -24,7 +24,7 @@ options:
     choices: [drained, active, gone]
     required: true
   agents:
-    description: The names under which the agents are registered. Names that Mesos does not know are left out with a warning.
+    description: The names under which the agents are registered. Names unknown to Mesos are skipped with a warning.
     type: list
     elements: str
     required: true
@@ -35,7 +35,7 @@ options:
     required: true
     suboptions: &member
       host:
-        description: The name or address at which it is reached.
+        description: The member's host name or address.
         type: str
         required: true
       ports:

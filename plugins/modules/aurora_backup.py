@@ -8,13 +8,13 @@ DOCUMENTATION = r"""
 module: aurora_backup
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.4.0
-short_description: Have an Aurora scheduler save its jobs
+short_description: Trigger a backup on an Aurora scheduler
 description:
   - The scheduler writes a file C(scheduler-backup-DATE) into its backup directory, as it does every hour.
   - In a secured cluster, the module has to run as root, because only root can read the credentials in C(/etc/aurora-cluster/credentials.json).
 options:
   host:
-    description: The name under which peers reach the leading scheduler.
+    description: The host name that peers use to reach the leading scheduler.
     type: str
     required: true
   port:
@@ -34,7 +34,7 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Have the leading scheduler save its jobs
+- name: Trigger a backup on the leading scheduler
   aurora.cluster.aurora_backup:
     host: scheduler1
     port: 8081
@@ -58,7 +58,7 @@ def main() -> None:
         if not module.check_mode:
             leader.ask(module.params["host"], module.params["port"], "performBackup", {})
     except (leader.Absent, leader.Declined, OSError) as error:
-        module.fail_json(msg=f"The scheduler did not save its jobs: {error}")
+        module.fail_json(msg=f"Failed to create a scheduler backup: {error}")
     module.exit_json(changed=True)
 
 

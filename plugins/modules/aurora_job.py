@@ -11,7 +11,7 @@ version_added: 0.2.0
 author:
   - The aurora.cluster authors (!UNKNOWN)
 description:
-  - Launches, updates, restarts and ends the jobs of an Aurora cluster, like C(aurora job) and C(aurora update).
+  - Launches, updates, restarts and kills the jobs of an Aurora cluster, like C(aurora job) and C(aurora update).
   - The module calls Aurora's client on the machine that it runs on. So it works with Apache Aurora and with the embedded scheduler.
   - C(aurora job diff) shows what would change, also in check mode. If the client rejects a job file, the module fails before it changes anything.
 options:
@@ -26,7 +26,7 @@ options:
       - With V(updated), a job that differs from the file is also updated, by a rolling update with the C(update_config) of the file. Aurora
         updates only services.
       - With V(restarted), the active tasks of a job are replaced, one instance after another. A job without active tasks is launched.
-      - With V(absent), all tasks of the job are ended.
+      - With V(absent), all tasks of the job are killed.
       - A job whose tasks have all ended counts as absent, so it is launched again.
     type: str
     choices: [present, updated, restarted, absent]
@@ -49,7 +49,7 @@ options:
     description:
       - Whether to wait until all tasks of the job run or have finished, and until an update has ended.
       - The module then fails if any instance of the job fails, or if an update is rolled back.
-      - When tasks are to end, the module always waits for their end.
+      - When killing tasks, the module always waits for them to terminate.
     type: bool
     default: true
   timeout:
@@ -110,7 +110,7 @@ EXAMPLES = r"""
   ansible.builtin.debug:
     msg: "{{ job.tasks | map(attribute='host') | unique }}"
 
-- name: End the job
+- name: Kill the job
   aurora.cluster.aurora_job:
     key: example/www-data/test/greeting
     state: absent
@@ -120,7 +120,7 @@ RETURN = r"""
 tasks:
   description:
     - The active tasks of the job, in the order of their instances. If all tasks have ended, the last task of each instance.
-    - In check mode, the present tasks.
+    - In check mode, the current tasks.
   returned: always
   type: list
   elements: dict
@@ -198,7 +198,7 @@ def summary(tasks: list[dict]) -> str:
         "instance {instance} is {status}".format(**task) + (f" ({task['message']})" * bool(task["message"]))
         for task in tasks
     ]
-    return "; ".join(lines) or "it has no tasks"
+    return "; ".join(lines) or "no tasks found"
 
 
 class Job:
@@ -219,10 +219,12 @@ class Job:
         command = " ".join(["aurora", *arguments])
         if code == LATE:
             late = f"within {self.module.params['timeout']} s"
-            known = f"the job did not run {late}: {self.waits_for}"
+            known = f"the job did not start running {late}: {self.waits_for}"
             self.fail(known if self.waits_for else f"{command} did not finish {late}")
         if code not in accept:
-            self.fail(f"{command} failed with code {code}: {(err or out).strip()}", rc=code, stdout=out, stderr=err)
+            self.fail(
+                f"{command} failed with exit code {code}: {(err or out).strip()}", rc=code, stdout=out, stderr=err
+            )
         return code, out
 
     def fail(self, message: str, **more) -> None:
@@ -255,7 +257,7 @@ class Job:
             status = next((u["status"] for u in json.loads(out) if u["id"] == found.group(1)), "gone")
         if status != "ROLLED_FORWARD":
             self.fail(
-                f"update {found.group(1)} ended as {status}. For details, run: aurora update info {self.key} {found.group(1)}"
+                f"update {found.group(1)} ended with status {status}. For details, run: aurora update info {self.key} {found.group(1)}"
             )
         return found.group(1)
 
@@ -268,7 +270,7 @@ class Job:
             if active:  # instances may be ended on purpose, and those of a service end in no other way
                 bad = [task for task in bad if task["status"] == "FAILED" and not task["service"]]
             if bad or not (active or ended):
-                self.fail(f"the job does not run: {summary(bad)}")
+                self.fail(f"the job is not running: {summary(bad)}")
             if all(task["status"] == "RUNNING" for task in active):
                 return
             self.waits_for = summary(active)
@@ -305,7 +307,7 @@ def main() -> None:
     state, check_mode = module.params["state"], module.check_mode
     if empty := [name for name, value in module.params["bind"].items() if value is None]:
         module.fail_json(
-            msg=f"{module.params['key']}: bind: {', '.join(empty)} has no value: write '' for an empty text"
+            msg=f"{module.params['key']}: bind: {', '.join(empty)} has no value: use '' for an empty string"
         )
     client = module.get_bin_path(module.params["client"], required=not check_mode)
     if not client:
@@ -327,7 +329,7 @@ def main() -> None:
             code, text = job.with_file("job", "diff", accept=(0, NETWORK) if check_mode else (0,))
             result["differs"] = bool(CHANGE.search(text)) or code == NETWORK
         elif not active:
-            job.fail("it has no active tasks; set file or content to launch it")
+            job.fail("the job has no active tasks; set file or content to launch it")
         update, restart = (state == name and bool(active) for name in ("updated", "restarted"))
         update = update and result["differs"]
         result["changed"] = not active or update or restart

@@ -20,7 +20,7 @@ options:
     description:
       - Directories and files on the controller. The job files of a directory are all files that end with C(.aurora), also in its subdirectories.
         The other files are copied too, because job files may include them.
-      - A file that ends with C(.json) is read like C(aurora job create --read-json), but only if it is named here itself.
+      - A file that ends with C(.json) is read like C(aurora job create --read-json), but only if it is listed here explicitly.
     type: list
     elements: path
     required: true
@@ -38,7 +38,7 @@ options:
     elements: str
     default: []
   remove:
-    description: End jobs below these keys if they are in no file. By default, no jobs are ended.
+    description: Kill jobs under these keys if no file defines them. By default, no jobs are killed.
     type: list
     elements: str
     default: []
@@ -118,7 +118,7 @@ plan:
       type: str
     state:
       description:
-        - V(same), V(create), V(update), V(remove), V(left) for a job that runs and is in no file, or V(refused) for a job that this scheduler does not accept.
+        - V(same), V(create), V(update), V(remove), V(left) for a running job that no file defines, or V(refused) for a job that this scheduler rejects.
       type: str
     why:
       description: The reason.
@@ -168,7 +168,7 @@ class Client:
         if not (program and zipfile.is_zipfile(self.path) and WANTED in zipfile.ZipFile(self.path).namelist()):
             module.fail_json(
                 msg="Nothing has been changed. "
-                f"This machine {'has a client of another release of' if program else 'does not have the client of'} aurora.cluster. "
+                f"The Aurora client {'on this machine is not from this release of aurora.cluster' if program else 'is not installed on this machine'}. "
                 "Run aurora.cluster.devtools first."
             )
 
@@ -180,7 +180,7 @@ class Client:
         command = [*(before or []), "env", *words, PYTHON, "-b", "-P", "-m", f"aurora.client.{name}"]
         code, out, err = self.module.run_command(command, data=json.dumps(given), cwd=cwd)
         if code:
-            self.module.fail_json(msg=err.strip() or f"{name} ended with code {code}", rc=code)
+            self.module.fail_json(msg=err.strip() or f"{name} exited with code {code}", rc=code)
         return json.loads(out)
 
 
@@ -192,7 +192,9 @@ def as_user(module: AnsibleModule) -> list[str]:
     try:
         user = pwd.getpwnam(name)
     except KeyError:
-        module.fail_json(msg=f"Nothing has been changed. This machine has no user {name} to read the job files.")
+        module.fail_json(
+            msg=f"Nothing has been changed. Cannot read the job files as user {name}: no such user on this machine."
+        )
     return [
         module.get_bin_path("setpriv", required=True),
         f"--reuid={user.pw_uid}",
@@ -240,7 +242,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     if module.params["at_once"] < 1:
-        module.fail_json(msg="Nothing has been changed. at_once (jobs_at_once) must be 1 or more.")
+        module.fail_json(msg="Nothing has been changed. at_once (jobs_at_once) must be at least 1.")
     client, step, wanted = Client(module), module.params["step"] or {}, module.params
     if "archive" in step:
         found = read(module, client, step["archive"], step["files"])

@@ -8,12 +8,12 @@ DOCUMENTATION = r"""
 module: aurora_reconciliation
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.3.0
-short_description: Have Aurora find its lost tasks, and wait until all tasks run
+short_description: Trigger task reconciliation in Aurora and wait until all tasks are running
 description:
   - Makes the leading Aurora scheduler compare its tasks with the tasks in Mesos immediately. By itself, the scheduler does so only a minute after
     its start. Until then, it considers lost tasks to be running.
   - Then waits until all tasks of its jobs are running.
-  - The module does not fail if some tasks still do not run when the time is up. RV(waiting) names them.
+  - The module does not fail if some tasks are still not running when the timeout expires. RV(waiting) lists them.
 options:
   schedulers:
     description: The Aurora schedulers, as returned by the filter P(aurora.cluster.members#filter).
@@ -22,7 +22,7 @@ options:
     required: true
     suboptions: &member
       host:
-        description: The name or address at which it is reached.
+        description: The member's host name or address.
         type: str
         required: true
       ports:
@@ -43,7 +43,7 @@ options:
     description:
       - Seconds to wait.
       - The wait is longer while Aurora considers tasks on lost agents to be running, as in a cluster that was restored on new machines. The Mesos
-        master gives up such agents only after its C(agent_reregister_timeout), 10 minutes.
+        master gives up on such agents only after its C(agent_reregister_timeout), 10 minutes.
     type: int
     default: 300
   ignored:
@@ -79,13 +79,13 @@ tasks:
   returned: always
   type: int
 waiting:
-  description: The tasks that do not run, a sentence each.
+  description: One message for each task that is not running.
   returned: always
   type: list
   elements: str
   sample: ["www-data/prod/web 0 (PENDING: Insufficient: CPU)"]
 jobs:
-  description: Role to the number of its jobs.
+  description: The number of jobs, by role.
   returned: always
   type: dict
 waited:

@@ -75,7 +75,7 @@ other:
       description: The boot and container that its process belongs to.
       type: str
     pid:
-      description: The number of its process.
+      description: Its process ID.
       type: int
     started:
       description: When that process was started, by the clock of its computer's kernel.
@@ -87,7 +87,7 @@ other:
       description: The time at which it took the lock.
       type: str
 refusal:
-  description: A sentence with the holder of the lock, the time since when, and what to do. Empty if no other run holds it.
+  description: A message that says who holds the lock, since when, and what to do. Empty if no other run holds it.
   returned: always
   type: str
 """

@@ -19,7 +19,7 @@ options:
     type: path
     required: true
   texts:
-    description: Text files to add, name to content.
+    description: Text files to add, as a mapping of name to content.
     type: dict
     default: {}
 extends_documentation_fragment:
@@ -95,7 +95,7 @@ def main() -> None:
                 write(stream, os.path.basename(directory), directory, module.params["texts"])
         except OSError as error:
             module.fail_json(
-                msg=f"The archive could not be written: {error}. The reports of the machines are in {directory}."
+                msg=f"Failed to write the archive: {error}. The individual machine reports are in {directory}."
             )
         shutil.rmtree(directory)
     module.exit_json(changed=True, path=path)

@@ -97,7 +97,7 @@ class Apt:
         failures = [line for line in error.splitlines() if line.startswith(("E: ", "W: Failed"))]
         if status or failures:
             self.module.fail_json(
-                msg=f"apt-get {' '.join(arguments[:2])} on this computer: {' '.join(failures or [error or out[-500:]])}",
+                msg=f"apt-get {' '.join(arguments[:2])} failed on the controller: {' '.join(failures or [error or out[-500:]])}",
                 rc=status,
             )
 

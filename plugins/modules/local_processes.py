@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: local_processes
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.1.0
-short_description: Keep processes running in the background, with systemd or without
+short_description: Keep processes running in the background, with or without systemd
 description:
   - Starts commands that stay in the foreground, and keeps them running in the background. If systemd is PID 1, each command runs as a transient
     unit. Otherwise it runs in its own session.
@@ -50,7 +50,7 @@ options:
         elements: path
         default: []
       properties:
-        description: Properties of the unit, name to value. Used only where systemd is PID 1.
+        description: Properties of the unit, as a mapping of name to value. Used only where systemd is PID 1.
         type: dict
         default: {}
   state:
@@ -185,7 +185,7 @@ class Process:
     def runs_as_wished(self) -> bool:
         missing = [path for path in self.watch if not os.path.exists(path)]
         if missing and not self.module.check_mode:
-            self.fail(f"files in watch do not exist: {', '.join(missing)}")
+            self.fail(f"watched files not found: {', '.join(missing)}")
         return (
             self.pid() != 0
             and not missing
@@ -230,14 +230,14 @@ def signal_all(processes: list[Process], number: int, seconds: float) -> list[Pr
 
 def stop(processes: list[Process], timeout: int) -> None:
     for process in signal_all(signal_all(processes, signal.SIGTERM, timeout), signal.SIGKILL, 10):
-        process.fail(f"process {process.pid()} did not end, even after SIGKILL")
+        process.fail(f"process {process.pid()} did not exit, even after SIGKILL")
     if processes and os.path.isdir(SYSTEMD):
         # One that its unit was about to start again has no pid. 5 is the answer for units that are gone already.
         status, _output, errors = processes[0].module.run_command(
             ["systemctl", "stop", *[f"{process.name}.service" for process in processes]]
         )
         if status not in (0, 5):
-            processes[0].fail(f"systemctl could not stop it: {errors}")
+            processes[0].fail(f"systemctl stop failed: {errors}")
 
 
 def start(processes: list[Process]) -> None:
@@ -248,13 +248,13 @@ def start(processes: list[Process]) -> None:
         while not process.pid():
             recorded = recorded_pid(process.directory)
             if time.monotonic() >= deadline or (recorded and not process.pid()):
-                process.fail("the command ended as soon as it was started")
+                process.fail("the command exited immediately after starting")
             time.sleep(0.02)
     # What is wrong with a command line or a configuration shows at once.
     time.sleep(0.3 if processes else 0)
     for process in processes:
         if not process.pid():
-            process.fail("the command ended as soon as it was started")
+            process.fail("the command exited immediately after starting")
 
 
 @reported

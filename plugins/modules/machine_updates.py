@@ -10,16 +10,16 @@ author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.4.0
 short_description: List or install Debian's updates on a machine
 description:
-  - Returns the updates that wait, whether the machine has to reboot and why, and the cluster's daemons that still use replaced files.
+  - Returns the pending updates, whether the machine has to reboot and why, and the cluster's daemons that still use replaced files.
   - The playbook C(aurora.cluster.update_machines) installs them with this module, one machine after another. The module itself neither
     reboots nor restarts a daemon.
 options:
   state:
     description:
       - V(listed) only reads the package lists.
-      - V(begun) downloads the updates and notes on the machine that its update has begun. It installs nothing.
-      - V(installed) installs them, after it has finished an interrupted installation. Changed settings of the machine stay.
-      - V(finished) removes the note.
+      - V(begun) downloads the updates and records on the machine that its update has begun. It installs nothing.
+      - V(installed) installs them, after completing any interrupted installation. Locally modified configuration files are kept.
+      - V(finished) removes that record.
     type: str
     choices: [listed, begun, installed, finished]
     default: listed
@@ -51,12 +51,12 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: List the updates that wait
+- name: List the pending updates
   aurora.cluster.machine_updates:
     refresh: true
   register: waiting
 
-- name: Show those for security
+- name: Show the security updates
   ansible.builtin.debug:
     msg: "{{ waiting.updates | selectattr('security') | map(attribute='name') | join(', ') }}"
 """
@@ -93,7 +93,7 @@ daemons:
   type: dict
   sample: {"zookeeper.service": ["/usr/lib/x86_64-linux-gnu/libssl.so.3"]}
 container:
-  description: The kind of container that the machine is. Empty if it has a kernel of its own.
+  description: The kind of container that the machine is. Empty if it runs its own kernel.
   returned: when O(state=listed)
   type: str
   sample: systemd-nspawn
@@ -103,7 +103,7 @@ codename:
   type: str
   sample: bookworm
 begun:
-  description: What O(state=begun) has noted, if it was not followed by O(state=finished). Otherwise empty.
+  description: What O(state=begun) recorded, if it was not followed by O(state=finished). Otherwise empty.
   returned: when O(state=listed)
   type: dict
 computer:

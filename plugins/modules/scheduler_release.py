@@ -8,9 +8,9 @@ DOCUMENTATION = r"""
 module: scheduler_release
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.4.0
-short_description: Keep the published package of a release of Aurora's scheduler on the controller
+short_description: Cache a released Aurora scheduler package on the controller
 description:
-  - Downloads the package if it is missing, and saves its checksum beside it. From then on, a file with another checksum is refused.
+  - Downloads the package if it is missing, and saves its checksum beside it. From then on, a file with a different checksum is rejected.
   - You can also put the package into O(directory) yourself.
   - The module runs on the controller and does not contact the machines. It uses a proxy from the environment, such as V(https_proxy).
 options:
@@ -38,7 +38,7 @@ attributes:
 """
 
 EXAMPLES = r"""
-- name: Keep the package of Aurora's scheduler
+- name: Cache the Aurora scheduler package
   aurora.cluster.scheduler_release:
     release: 0.25.0
     url: https://github.com/aurora-scheduler/aurora/releases/download

@@ -81,7 +81,7 @@ def parse(answer: str) -> dict[str, str]:
     return {
         "mode": mode.group(1).lower() if mode else "none",
         "version": version.group(1) if version else "",
-        "message": "" if mode else answer.strip() or "the server closed the connection without an answer",
+        "message": "" if mode else answer.strip() or "the server closed the connection without responding",
     }
 
 

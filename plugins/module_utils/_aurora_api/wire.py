@@ -90,7 +90,7 @@ def _write(out: bytearray, kind: str, value: Any) -> None:
     head, _blank, rest = kind.partition(" ")
     if head == "string":
         if not isinstance(value, str):
-            raise TypeError(f"{value!r} is not text")
+            raise TypeError(f"{value!r} is not a string")
         text = value.encode()
         out += INTEGER.pack(len(text)) + text
     elif head in PLAIN:
@@ -139,7 +139,7 @@ def _length(data: bytes, at: int) -> int:
     """Return a text's or a collection's length, which must be less than what is left: each item takes a byte or more."""
     length = INTEGER.unpack_from(data, at)[0]
     if not 0 <= length <= len(data) - at - 4:
-        raise Malformed(f"a length of {length} at byte {at}, where {len(data) - at - 4} bytes are left")
+        raise Malformed(f"invalid length {length} at byte {at} ({len(data) - at - 4} bytes remaining)")
     return length
 
 
@@ -182,7 +182,7 @@ def _list_reader(kind: str) -> Reader:
     def read_list(data: bytes, at: int, depth: int) -> tuple[list, int]:
         length, found = _length(data, at + 1), []
         if length and data[at] != number:
-            raise Malformed(f"a list of type {data[at]} at byte {at}, where {kind} is expected")
+            raise Malformed(f"unexpected list element type {data[at]} at byte {at}, expected {kind}")
         at += 5
         for _item in range(length):
             value, at = read(data, at, depth)
@@ -198,7 +198,7 @@ def _map_reader(key: str, of: str) -> Reader:
     def read_map(data: bytes, at: int, depth: int) -> tuple[dict, int]:
         length, found = _length(data, at + 2), {}
         if length and data[at : at + 2] != numbers:
-            raise Malformed(f"a map of other types at byte {at}, where {key} to {of} is expected")
+            raise Malformed(f"unexpected map type at byte {at}, expected map<{key}, {of}>")
         at += 6
         for _item in range(length):
             name, at = read_key(data, at, depth)
@@ -215,7 +215,7 @@ def _fields_reader(fields: Fields) -> Reader:
         if not known and fields:  # only now, for a structure may hold itself
             known.update({number: (name, _number(kind), _reader(kind)) for number, (name, kind) in fields.items()})
         if depth > DEPTH:
-            raise Malformed(f"more than {DEPTH} structures within each other")
+            raise Malformed(f"structures are nested more than {DEPTH} levels deep")
         found = {}
         while kind := data[at]:
             field = known.get(SHORT.unpack_from(data, at + 1)[0])
@@ -232,7 +232,7 @@ def _fields_reader(fields: Fields) -> Reader:
 def _skip(data: bytes, at: int, kind: int, depth: int) -> int:
     """Return where a value ends that nobody here knows."""
     if depth > DEPTH:
-        raise Malformed(f"more than {DEPTH} structures within each other")
+        raise Malformed(f"structures are nested more than {DEPTH} levels deep")
     if kind in SIZES:
         return at + SIZES[kind]
     if kind == 11:
@@ -242,7 +242,7 @@ def _skip(data: bytes, at: int, kind: int, depth: int) -> int:
             at = _skip(data, at + 3, inner, depth + 1)
         return at + 1
     if kind not in (SET, LIST, MAP):
-        raise Malformed(f"an unknown type {kind} before byte {at}")
+        raise Malformed(f"unknown type {kind} before byte {at}")
     kinds = data[at : at + 1 + (kind == MAP)]
     length, at = _length(data, at + len(kinds)), at + len(kinds) + 4
     for _item in range(length):
@@ -260,7 +260,7 @@ def _to_json(kind: str, value: Any) -> Any:
         return _of_name(head, value)
     if head == "string":
         if not isinstance(value, str):
-            raise TypeError(f"{value!r} is not text")
+            raise TypeError(f"{value!r} is not a string")
         value.encode()  # refuses what is no letter
         return value
     if head in PLAIN:
@@ -295,7 +295,7 @@ def _of_json(kind: str, value: Any) -> Any:
     if head == "bool":
         return bool(value)
     if head == "string" and not isinstance(value, str):
-        raise Malformed(f"{value!r} where text is expected")
+        raise Malformed(f"expected a string, got {value!r}")
     if head in PLAIN:
         PLAIN[head][1].pack(value)
         return value
@@ -330,7 +330,7 @@ def _fields_of(name: str, kind: int) -> Fields:
 def pack(message: Message, form: str = BINARY) -> bytes:
     """Return a message as bytes. Raises Malformed for a call or a value that Aurora does not have, by the field's name."""
     if message.kind == CALL and message.name not in _CALLS:
-        raise Malformed(f"Aurora has no call {message.name}")
+        raise Malformed(f"unknown Aurora API method {message.name}")
     fields = _fields_of(message.name, message.kind)
     if form == JSON:  # without blanks and without \uXXXX from 8000 on, at which Aurora's reader fails
         body = [1, message.name, message.kind, message.number, _fields_to_json(fields, message.values)]
@@ -348,19 +348,19 @@ def unpack(data: bytes, form: str = BINARY) -> Message:
         if form == JSON:
             version, called, kind, count, body = json.loads(data)
             if version != 1 or not isinstance(called, str) or not isinstance(count, int):
-                raise Malformed("it does not begin as a message of Thrift's JSON")
+                raise Malformed("invalid Thrift JSON message header")
             name, number = called, count
             return Message(name, kind, number, _fields_of_json(_fields_of(name, kind), body))
         version = INTEGER.unpack_from(data)[0] & 0xFFFFFFFF
         if version & 0xFFFF0000 != VERSION:
-            raise Malformed("it does not begin as a message of Thrift's binary form")
+            raise Malformed("invalid Thrift binary message header")
         name, at = _read_text(data, 4, 0)
         number = INTEGER.unpack_from(data, at)[0]
         values, _end = _fields_reader(_fields_of(name, version & 0xFF))(data, at + 4, 0)
         return Message(name, version & 0xFF, number, values)
     except (struct.error, IndexError, KeyError, TypeError, ValueError, AttributeError, RecursionError) as error:
         known = isinstance(error, Malformed)
-        malformed = Malformed(error if known else f"it is incomplete, or not a message of Aurora's: {error}")
+        malformed = Malformed(error if known else f"truncated or invalid Aurora API message: {error}")
         malformed.name, malformed.number = name, number
         raise malformed from None
 
@@ -395,4 +395,4 @@ def unpack_structure(name: str, data: bytes) -> dict[str, Any]:
     try:
         return _reader(name)(data, 0, 0)[0]
     except (struct.error, IndexError) as error:
-        raise Malformed(f"the data ends too early: {error}") from None
+        raise Malformed(f"unexpected end of data: {error}") from None

@@ -63,7 +63,7 @@ def without_quota(leader: Leader, saved: Saved) -> dict[str, list[dict]]:
     for role, resources in saved.quotas.items():
         answer = leader.answer("getQuota", ownerRole=role)
         if reason := words(answer):  # only the embedded scheduler adds words to this answer
-            saved.remarks.append(f"The quota of {role} is left out. {reason}.")
+            saved.remarks.append(f"Skipping the quota for {role}. {reason}.")
             continue
         has = answer["result"]["getQuotaResult"]["quota"]["resources"]
         if not any(amount for resource in has for amount in resource.values()):
@@ -114,7 +114,7 @@ def create(leader: Leader, jobs: list[Job], quotas: dict[str, list[dict]]) -> di
         try:
             leader.call("setQuota", ownerRole=role, quota={"resources": resources})
         except Declined as error:
-            found[f"the quota of {role}"] = str(error)
+            found[f"quota for {role}"] = str(error)
     for job in jobs:
         try:
             leader.call("scheduleCronJob" if job.cron else "createJob", description=job.description)
@@ -154,7 +154,7 @@ def unsettled(leader: Leader, jobs: list[Job]) -> dict[str, str]:
         found[name] = f"{task['status']}{said and ': '}{said}"
         if before := ends.get(task.get("ancestorId")):
             why = before["taskEvents"][-1].get("message") or ""
-            found[name] += f". The task before it was {before['status']}{why and ': '}{why}"
+            found[name] += f". The previous task ended in state {before['status']}{why and ': '}{why}"
     return found
 
 

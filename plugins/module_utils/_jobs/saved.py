@@ -29,7 +29,7 @@ WANTED = (
     "PARTITIONED",
 )
 AMOUNTS = ("numCpus", "ramMb", "diskMb")  # which had fields of their own until 0.19
-NONE = "is incomplete, or is not a backup of an Aurora scheduler"
+NONE = "is truncated or is not an Aurora scheduler backup"
 
 
 class NoBackup(ValueError):
@@ -74,7 +74,7 @@ def _unpacked(data: bytes) -> bytes:
     try:
         return gzip.decompress(data)
     except (OSError, EOFError, zlib.error) as error:
-        raise NoBackup(f"{NONE} (packed with gzip, and damaged: {error})") from None
+        raise NoBackup(f"{NONE} (corrupt gzip data: {error})") from None
 
 
 def _tables(data: bytes) -> dict:
@@ -144,8 +144,8 @@ def _job(path: str, tasks: list[dict], remarks: list[str]) -> Job:
     others = sorted(task["instanceId"] for task in tasks if json.dumps(_frozen(task["task"])) != usual)
     if others:
         remarks.append(
-            f"{path}: instances {', '.join(map(str, others))} had other settings than the rest, as during an update. All get the settings of the "
-            "rest. Start the update again."
+            f"{path}: instances {', '.join(map(str, others))} had a different configuration from the rest, probably because an update was in progress. "
+            "All instances will use the most common configuration. Start the update again."
         )
     config, instances = configs[usual], sorted({task["instanceId"] for task in tasks})
     described = {"key": config["job"], "taskConfig": config, "instanceCount": instances[-1] + 1}
@@ -181,15 +181,15 @@ def read(data: bytes) -> Saved:
         job = _job(path, assigned, remarks)
         if job.gaps and not job.service:
             remarks.append(
-                f"{path}: left out. This job is not a service. Only its instances {', '.join(map(str, job.instances))} had not ended, and Aurora "
-                "cannot create a job without the others. To run it again from the start, create it from its job file."
+                f"{path}: skipped. The job is not a service and only instances {', '.join(map(str, job.instances))} were still active; Aurora "
+                "cannot create a job with only some of its instances. To rerun the whole job, create it from its job file."
             )
         else:
             jobs.append(job)
     if "quotaConfigurations" not in tables and "dbScript" in tables:
         remarks.append(
-            "The quotas are not in this backup, because the option -snapshot_hydrate_stores of its scheduler leaves them out. Set them with "
-            "`aurora-admin set_quota`; `aurora quota get` shows them in the old cluster."
+            "This backup contains no quotas because the scheduler's -snapshot_hydrate_stores option excluded them. Look them up with "
+            "`aurora quota get` on the old cluster and set them with `aurora-admin set_quota`."
         )
     quotas = {row["role"]: row["quota"]["resources"] for row in tables.get("quotaConfigurations", [])}
     quotas = quotas or _quotas_of_preferred(jobs if data[:1] == b"{" else [])

@@ -25,11 +25,12 @@ def _answer(component: str, member: dict, timeout: float) -> dict:
             registered = fetch_json(member["host"], answer["port"], "/vars.json", timeout)["framework_registered"]
         except REQUEST_ERRORS as error:
             answer.update(
-                healthy=False, message=f"it leads, but does not report whether it is registered with Mesos: {error}"
+                healthy=False,
+                message=f"cannot determine whether the leading scheduler is registered with Mesos: {error}",
             )
         else:
             if not registered:
-                answer.update(healthy=False, message="it leads, but is not registered with Mesos")
+                answer.update(healthy=False, message="the leading scheduler is not registered with Mesos")
     return answer
 
 
@@ -75,7 +76,7 @@ def see(members: dict[str, list[dict]], timeout: float) -> dict:
             seen.update(agents=_agents(state), tasks=_tasks(state))
         except REQUEST_ERRORS as error:
             said["mesos_master"][host].update(
-                healthy=False, message=f"it does not report its agents and tasks: {error}"
+                healthy=False, message=f"failed to get agents and tasks from the leading master: {error}"
             )
     return seen
 
@@ -88,7 +89,9 @@ def leaderless(seen: dict) -> list[str]:
         leaders = leading(answers or {})
         if answers and len(leaders) != 1:
             found.append(
-                f"{component} has several leaders: {' and '.join(leaders)}" if leaders else f"no {component} is leading"
+                f"{component} has multiple leaders: {' and '.join(leaders)}"
+                if leaders
+                else f"{component} has no leader"
             )
         found += [
             f"{component} on {host}: {answers[host]['message']}" for host in leaders if not answers[host]["healthy"]
@@ -106,7 +109,10 @@ def problems(seen: dict, names: list[str]) -> list[str]:
             if not answer["healthy"]:
                 found.append(f"{component} on {host}: {answer['message'] or answer['mode']}")
             elif component == "mesos_slave" and "mesos_master" in seen["members"] and answer["agent_id"] not in active:
-                found.append(f"{component} on {host}: the leading master lists it as inactive, or not at all")
+                found.append(f"{component} on {host}: the agent is inactive or unknown to the leading master")
     running = Counter(task["name"] for task in seen["tasks"] if task["state"] == "TASK_RUNNING")
-    found += [f"{count} of {name} not running" for name, count in (Counter(names) - running).items()]
+    found += [
+        f"{name}: {count} {'task is' if count == 1 else 'tasks are'} not running"
+        for name, count in (Counter(names) - running).items()
+    ]
     return list(dict.fromkeys(found))

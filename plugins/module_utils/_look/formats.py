@@ -48,7 +48,9 @@ def _escaped(match: re.Match) -> str:
 def environment(data: bytes, version: int = COMMENTS_GO_ON) -> dict[str, str]:
     """Return the variables that the given version of systemd reads from an environment file."""
     if b"\0" in data:
-        raise ValueError("it has zero bytes, as UTF-16 does, so systemd cannot start the daemon: save it as UTF-8")
+        raise ValueError(
+            "the file contains NUL bytes (possibly UTF-16), so systemd cannot start the daemon: save it as UTF-8"
+        )
     text = data.decode("utf-8", "surrogateescape")
     comment = COMMENT_GOES_ON if version <= COMMENTS_GO_ON else COMMENT
     found, place = {}, 0
@@ -72,7 +74,7 @@ def environment(data: bytes, version: int = COMMENTS_GO_ON) -> dict[str, str]:
     odd = [name for name, value in found.items() if re.search("[\udc80-\udcff]", name + value)]
     if odd:
         name = odd[0].encode(errors="replace").decode()
-        raise ValueError(f"{name} is not UTF-8, so systemd cannot start the daemon: save the file as UTF-8")
+        raise ValueError(f"{name} is not valid UTF-8, so systemd cannot start the daemon: save the file as UTF-8")
     return {name: value for name, value in found.items() if VARIABLE.fullmatch(name)}
 
 

@@ -31,4 +31,4 @@ def silence(run: Run, unit: str, port: int, now: float | None = None) -> str:
     since = int(output) / 1e6 if output.isdigit() else 0
     if not since or (time.monotonic() if now is None else now) - since < STARTING:
         return ""
-    return f"is active, but nothing listens on its port {port} {STARTING} s after its start"
+    return f"is active, but nothing is listening on port {port} more than {STARTING} s after startup"

@@ -57,4 +57,4 @@ def lines(form: str, before: bytes, after: bytes) -> tuple[str, str] | None:
         other = {name for name in settings if HIDDEN in shown[name] and old.get(name, settings[name]) != settings[name]}
         return "".join(f"{name}={shown[name]}{mark if name in other else ''}\n" for name in sorted(settings))
 
-    return text(old), text(new, " (another one)")
+    return text(old), text(new, " (changed)")

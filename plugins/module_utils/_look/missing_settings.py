@@ -12,7 +12,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look import look
 # For each file format: how a setting is written, and which program reads it.
 WRITTEN = {
     "mesos": ("MESOS_{0}", "systemd", ""),
-    "flags": ("-{0}", "the scheduler", " into AURORA_FLAGS"),
+    "flags": ("-{0}", "the scheduler", " in AURORA_FLAGS"),
     "properties": ("{0}", "ZooKeeper", ""),
 }
 
@@ -23,8 +23,8 @@ def unsaid(path: str, form: str, name: str, meaning: str, value: str) -> str:
     written = written.format(name.upper() if form == "mesos" else name)
     with open(path, "rb") as stream:
         lines = [str(number) for number, line in enumerate(stream, 1) if written.encode() in line]
-    odd = f" Line {lines[-1]} has it in a form that is ignored." if lines else ""
-    return f"{path} does not say {meaning}: {reader} finds no {written} there.{odd} Write {written}={place} with {value}, and run this again."
+    odd = f" It appears on line {lines[-1]}, but in a form that is ignored." if lines else ""
+    return f"{path} does not specify {meaning}: {reader} cannot find {written} in it.{odd} Set {written}{place} to {value} and try again."
 
 
 # Settings that only a secured daemon has, as the roles write them.
@@ -41,8 +41,8 @@ def lost_mark(params: dict, settings: dict) -> list[str]:
     if not found[SECURED[-1]] and not [text for text in found.values() if text.startswith("/etc/aurora-cluster/")]:
         return []
     return [
-        f"{path} has lost the comment that says how the cluster is secured. Copy it from the settings of another daemon of the cluster, and run this "
-        f"again. With the secrets of this inventory it is: # Security: {wanted[0]}"
+        f"{path} is missing the comment that records how the cluster is secured. Copy it from the settings file of another daemon in the cluster "
+        f"and try again. For the secrets in this inventory, the comment is: # Security: {wanted[0]}"
     ]
 
 
@@ -53,15 +53,15 @@ def left_unsaid(params: dict, settings: dict) -> list[str]:
     for name in (params["state"] or {"settings": []})["settings"][:1]:
         if settings.get(name) == "":
             anew = " and ".join(params["state"]["directories"][:1])
-            value = f"the directory that holds the daemon's data ({anew} if it never had any)"
-            found.append(unsaid(path, form, name, "where the data is", value))
+            value = f"the directory that holds the daemon's data (or {anew} if it has never stored any)"
+            found.append(unsaid(path, form, name, "the data directory", value))
     name = COMPONENTS[params["component"]].quorum_setting
     number = settings.get(name)
     # Aurora's quorum defaults to 1. A master has that default only without ZooKeeper.
     if number == "" and form == "mesos" and settings.get("zk"):
-        found.append(unsaid(path, form, name, "how many must agree", "what the other masters have"))
+        found.append(unsaid(path, form, name, "the quorum size", "the same value as on the other masters"))
     elif number and not re.fullmatch("[0-9]+", number):
-        found.append(f"{path} has {number!r} as {name}, which is not a number. Correct it, and run this again.")
+        found.append(f"{path}: {name} must be a number, got {number!r}. Fix the value and try again.")
     return found
 
 
@@ -73,6 +73,6 @@ def without_settings(params: dict, seen: dict) -> list[str]:
         return []
     path = params["settings"]["path"]
     return [
-        f"{path} is missing, but {unit} still exists, so the place of its data is unknown. Restore the file, or at least the setting that names the "
-        f"directory. To start without data, remove {look.UNITS}/{unit} too. Then run this again."
+        f"{path} is missing, but {unit} still exists, so its data directory is unknown. Restore the file, or at least the data directory "
+        f"setting. To start with no data instead, also remove {look.UNITS}/{unit}. Then try again."
     ]

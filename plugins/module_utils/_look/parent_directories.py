@@ -70,7 +70,7 @@ def cut_off(path: str, mended: Iterable[str]) -> list[str]:
     """
     closed = [place for place in on_the_way(path) if os.path.isdir(place) and not os.stat(place).st_mode & stat.S_IXOTH]
     return [
-        f"Tasks do not reach their own files in {path} by the full path, because only some users may enter {place}. Run chmod o+x {place} on the machine"
+        f"Tasks cannot access their files in {path} by absolute path because {place} is not world-executable. Run chmod o+x {place} on the machine"
         for place in closed
         if place not in mended
     ]

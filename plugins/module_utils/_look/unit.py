@@ -26,8 +26,8 @@ TELLS_NOTHING = re.compile(
 REMEDIES = (
     (
         re.compile(r"(NoClassDefFound|NoSuchMethod|NoSuchField|UnsatisfiedLink)Error: .*\borg[./]apache[./]mesos[./]"),
-        "The scheduler was built for another Mesos. Build it with the library org.apache.mesos:mesos of the version that is installed, which is"
-        " 1.11.0 from this collection's package.",
+        "The scheduler was built against a different Mesos version. Rebuild it against the org.apache.mesos:mesos version that matches"
+        " the installed Mesos (1.11.0 for this collection's package).",
     ),
 )
 

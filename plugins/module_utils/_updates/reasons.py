@@ -29,7 +29,7 @@ def kernel(running: str, images: dict[str, str], newer: Callable[[str, str], boo
     """
     version = re.search(r" Debian (\S+)", running)
     later = [name for name, other in images.items() if version and newer(other, version[1])]
-    return f"kernel {images[later[-1]]} is installed, {version[1]} runs" if version and later else ""
+    return f"kernel {images[later[-1]]} is installed, but {version[1]} is running" if version and later else ""
 
 
 def required(root: str = "/") -> str:
@@ -37,7 +37,7 @@ def required(root: str = "/") -> str:
     if not os.path.exists(os.path.join(root, REQUIRED.lstrip("/"))):
         return ""
     packages = sorted({*read(root, f"{REQUIRED.lstrip('/')}.pkgs").split()})
-    return f"asked for by {', '.join(packages)}" if packages else f"{REQUIRED} exists"
+    return f"reboot required by {', '.join(packages)}" if packages else f"{REQUIRED} exists"
 
 
 def replaced(pid: int, proc: str = "/proc") -> list[str]:

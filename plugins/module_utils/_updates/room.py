@@ -39,7 +39,7 @@ def lacking(needs: dict[str, int], updates: list[dict]) -> list[str]:
         free = state.f_bavail * state.f_frsize
         if size > free:
             found.append(
-                f"The updates need {size // MB + 1} MB in the file system of {places[device]}, which has {free // MB} MB free. `apt-get clean` and "
-                "`apt-get autoremove` make room."
+                f"The updates need {size // MB + 1} MB on the file system containing {places[device]}, but only {free // MB} MB is free. "
+                "Run `apt-get clean` and `apt-get autoremove` to free up space."
             )
     return found

@@ -31,7 +31,10 @@ def test_a_text_is_the_same_in_each_form(data):
     ("data", "text"),
     [
         ("ok\nfür alle\n".encode("latin-1"), "line 2 is not UTF-8 text: save the file as UTF-8"),
-        ("name\n".encode("utf-16-le"), "line 1 has zero bytes, as UTF-16 without its mark has: save the file as UTF-8"),
+        (
+            "name\n".encode("utf-16-le"),
+            r"line 1 contains NUL bytes \(possibly UTF-16 without a BOM\): save the file as UTF-8",
+        ),
         ("name\n".encode("utf-16") + b"x", "is not UTF-16 text"),
     ],
 )

@@ -143,11 +143,11 @@ def test_what_cannot_be_written_is_named(wanted, tmp_path):
     (directory,) = directories
     (tmp_path / "etc").write_text("")
     said = run(files)
-    assert said["msg"] == f"{next(iter(files))} cannot be written: {tmp_path}/etc is not a directory"
+    assert said["msg"] == f"Cannot write {next(iter(files))}: {tmp_path}/etc is not a directory"
     (tmp_path / "etc").unlink()
     (tmp_path / "etc").symlink_to("/nowhere")  # such as a disk that is not mounted
     said = run(files, directories)
-    assert said["msg"] == f"{directory} cannot be written: {tmp_path}/etc is a link to /nowhere, which does not exist"
+    assert said["msg"] == f"Cannot write {directory}: {tmp_path}/etc is a broken symbolic link to /nowhere"
 
 
 @pytest.fixture
@@ -178,7 +178,7 @@ def test_a_unit_is_masked_and_stopped_before_its_package_comes(unit, tmp_path):
 @needs_root
 def test_a_persons_unit_is_not_overwritten(unit):
     unit.write_text("[Service]\n")
-    assert run({}, masked=[unit.name])["msg"] == f"{unit} cannot be masked: File exists"
+    assert run({}, masked=[unit.name])["msg"] == f"Cannot mask {unit}: File exists"
     assert unit.read_text() == "[Service]\n"
 
 

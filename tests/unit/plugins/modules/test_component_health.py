@@ -25,7 +25,9 @@ def test_nobody_waits_for_the_former_id_of_an_agent_that_has_another(monkeypatch
         "timeout": 120,
     }
     module = SimpleNamespace(params={**wanted, "agent_id": "S0"})
-    assert component_health.wait(module)[1].startswith("registered as S1, but before as S0. If its machine is a copy")
+    assert component_health.wait(module)[1].startswith(
+        "the agent registered as S1 instead of its previous ID S0. This is expected if the machine was cloned"
+    )
     module.params["agent_id"] = "S1"
     assert component_health.wait(module)[1] == ""
 

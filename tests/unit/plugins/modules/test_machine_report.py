@@ -39,7 +39,7 @@ def test_a_file_that_not_everybody_may_read_is_only_measured(tmp_path):
     file = tmp_path / "login"
     file.write_text("ops xyzzy")
     file.chmod(0o640)
-    assert setting(str(file)) == "(not shown: 9 bytes that not all users may read)\n"
+    assert setting(str(file)) == "(not shown: 9 bytes, not world-readable)\n"
     file.chmod(0o644)
     assert setting(str(file)) == "ops xyzzy"
 

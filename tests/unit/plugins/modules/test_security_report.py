@@ -67,7 +67,7 @@ def port(authorities):
 
 
 @pytest.mark.parametrize(
-    ("trusted", "days", "said"), [(0, 30, None), (0, 999, "expires in 7"), (1, 30, "is not accepted: ")]
+    ("trusted", "days", "said"), [(0, 30, None), (0, 999, "expires in 7"), (1, 30, "failed verification: ")]
 )
 def test_a_certificate_that_ends_or_is_not_trusted(authorities, port, monkeypatch, trusted, days, said):
     """One that has ended is not trusted either."""
@@ -93,18 +93,18 @@ def test_a_daemon_that_cannot_be_asked_is_not_taken_for_a_closed_one(authorities
     known = {"authority": authorities[0].path("ca.crt")} if secured else {}
     monkeypatch.setattr(security_report, "credentials", lambda: known)
     (line,) = security_report.doors("mesos_slave", "127.0.0.1", 1, 30)
-    assert line.startswith("mesos_slave on port 1 does not answer")
+    assert line.startswith("mesos_slave on port 1 did not respond")
 
 
 @pytest.mark.parametrize(
     ("component", "answer", "told"),
     [
-        ("mesos_master", 200, ["accepts commands without a login", "does not use TLS"]),
-        ("mesos_master", 307, ["accepts commands without a login", "does not use TLS"]),
+        ("mesos_master", 200, ["accepts commands without authentication", "does not use TLS"]),
+        ("mesos_master", 307, ["accepts commands without authentication", "does not use TLS"]),
         ("mesos_master", 401, ["does not use TLS"]),
         ("aurora_scheduler", 307, []),
         ("aurora_scheduler", 401, []),
-        ("aurora_scheduler", 200, ["accepts commands without a login"]),
+        ("aurora_scheduler", 200, ["accepts commands without authentication"]),
     ],
 )
 def test_what_a_stranger_is_answered(monkeypatch, component, answer, told):
@@ -120,4 +120,4 @@ def test_secrets_that_everybody_can_read(tmp_path):
         (tmp_path / name).touch()
         (tmp_path / name).chmod(mode)
     (tmp_path / "nowhere").symlink_to(tmp_path / "gone")
-    assert security_report.readable(str(tmp_path)) == [f"everybody can read {tmp_path}/open"]
+    assert security_report.readable(str(tmp_path)) == [f"{tmp_path}/open is world-readable"]

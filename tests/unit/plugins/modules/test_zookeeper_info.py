@@ -41,7 +41,7 @@ def server(answer: str | None):
     [
         (SERVES, "follower", "3.8.0", ""),
         (NO_QUORUM, "none", "", "This ZooKeeper instance is not currently serving requests"),
-        ("", "none", "", "the server closed the connection without an answer"),
+        ("", "none", "", "the server closed the connection without responding"),
     ],
 )
 def test_what_a_server_says(answer, mode, version, message):

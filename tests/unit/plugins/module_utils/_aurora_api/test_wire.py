@@ -102,17 +102,17 @@ def test_an_unknown_value_of_an_enumeration_stays_a_number():
 @pytest.mark.parametrize(
     ("body", "form", "reason"),
     [
-        (b"", wire.BINARY, "is incomplete"),
-        (b'[1,"getJobs",1,0,{}]', wire.BINARY, "does not begin"),
-        (b"<html>", wire.JSON, "not a message"),
-        (b"[" * 100_000, wire.JSON, "not a message"),
-        (b'[1,"drainHosts",1,0,{"1":{"rec":{"1":{"set":["str",1,7]}}}}]', wire.JSON, "text"),
+        (b"", wire.BINARY, "truncated"),
+        (b'[1,"getJobs",1,0,{}]', wire.BINARY, "invalid Thrift binary message header"),
+        (b"<html>", wire.JSON, "invalid Aurora API message"),
+        (b"[" * 100_000, wire.JSON, "invalid Aurora API message"),
+        (b'[1,"drainHosts",1,0,{"1":{"rec":{"1":{"set":["str",1,7]}}}}]', wire.JSON, "expected a string"),
         (DRAIN[:-8], wire.BINARY, "length"),
-        (DRAIN[:-2], wire.BINARY, "is incomplete"),
-        (DRAIN.replace(b"\0\0\0\x02a1", b"\x7f\xff\xff\xffa1"), wire.BINARY, "length of 2147483647"),
-        (DRAIN.replace(b"\x0b\x00\x00\x00\x01\x00", b"\x0b\xff\xff\xff\xff\x00"), wire.BINARY, "length of -1"),
+        (DRAIN[:-2], wire.BINARY, "truncated"),
+        (DRAIN.replace(b"\0\0\0\x02a1", b"\x7f\xff\xff\xffa1"), wire.BINARY, "invalid length 2147483647"),
+        (DRAIN.replace(b"\x0b\x00\x00\x00\x01\x00", b"\x0b\xff\xff\xff\xff\x00"), wire.BINARY, "invalid length -1"),
         # Structures in a field that nobody knows, each within the one before.
-        (LIST_BACKUPS[:-1] + b"\x0c\x00\x09" * 100_000, wire.BINARY, "within each other"),
+        (LIST_BACKUPS[:-1] + b"\x0c\x00\x09" * 100_000, wire.BINARY, "nested more than"),
     ],
 )
 def test_what_is_no_message_is_refused_with_the_reason(body, form, reason):
@@ -136,5 +136,5 @@ def test_a_value_that_has_no_place_is_refused_by_its_field(form, arguments, reas
 
 
 def test_a_call_that_aurora_does_not_have_is_refused():
-    with pytest.raises(wire.Malformed, match="no call killEverything"):
+    with pytest.raises(wire.Malformed, match="unknown Aurora API method killEverything"):
         wire.pack(wire.Message("killEverything", wire.CALL, 0, {}))

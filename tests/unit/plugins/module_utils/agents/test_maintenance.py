@@ -52,7 +52,7 @@ def test_what_is_drained_is_left_alone():
 
 
 def test_those_that_would_wait_are_named():
-    with pytest.raises(maintenance.Refused, match=r"would wait: www/prod/web \(cpus 1\)"):
+    with pytest.raises(maintenance.Refused, match=r"would stay pending: www/prod/web \(cpus 1\)"):
         maintenance.refuse_overload(state(agent("a", "S0")), ["a"])
     maintenance.refuse_overload(state(agent("a", "S0"), agent("b", "S1")), ["a"])
 
@@ -109,7 +109,8 @@ def test_a_refusal_is_told_in_the_schedulers_words(monkeypatch):
     refusal = {"responseCode": "AUTH_FAILED", "details": [{"message": "Subject look lacks permission"}]}
     answers(monkeypatch, (307, b""), (200, refusal))
     with pytest.raises(
-        maintenance.Refused, match="one: it does not lead; two: it refused: Subject look lacks permission"
+        maintenance.Refused,
+        match="one: the scheduler is not the leader; two: the scheduler rejected the call: Subject look lacks permission",
     ):
         maintenance.Aurora(SCHEDULERS).call("drainHosts", ["a"])
 

@@ -29,7 +29,7 @@ def cluster(monkeypatch):
 
     def ask(host, _port, call, _arguments):
         if host == "one":
-            raise leader.Absent("one:8081 does not lead")
+            raise leader.Absent("one:8081 is not the leader")
         calls.append(call)
         if call == "getPendingReason":
             return {"reasons": [{"taskId": "c", "reason": "Insufficient: CPU"}]}
@@ -74,12 +74,12 @@ def test_it_ends_when_all_run(cluster):
 
 def test_without_time_nothing_is_compared(cluster):
     calls, _times = cluster
-    assert wait(0)["waiting"] == ["www-data/prod/web 1 (lost, and Aurora does not know it yet)"]
+    assert wait(0)["waiting"] == ["www-data/prod/web 1 (lost, but not yet detected by Aurora)"]
     assert "triggerExplicitTaskReconciliation" not in calls
 
 
 def test_nobody_who_leads_is_an_error_when_the_time_is_up(cluster):
-    with pytest.raises(leader.Absent, match=r"No Aurora scheduler is leading\. one:8081 does not lead"):
+    with pytest.raises(leader.Absent, match=r"No leading Aurora scheduler found\. one:8081 is not the leader"):
         aurora_reconciliation.wait(leader.Leader(SCHEDULERS[:1], 0), [], 10, set())
 
 

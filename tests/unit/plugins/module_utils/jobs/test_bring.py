@@ -50,7 +50,7 @@ def test_what_was_to_run_comes_and_what_had_ended_does_not():
 
 @pytest.mark.parametrize("data", [b"", b"\0", b"#!/bin/sh\n", b"{", b'{"tasks": 1}', b'{"tasks": {"a": {}}}'])
 def test_what_is_no_backup_is_told(data):
-    with pytest.raises(saved.NoBackup, match="is incomplete, or is not a backup of an Aurora scheduler"):
+    with pytest.raises(saved.NoBackup, match="is truncated or is not an Aurora scheduler backup"):
         saved.read(data)
 
 
@@ -104,7 +104,7 @@ def test_quotas_are_left_out_where_the_scheduler_has_none(aurora, tmp_path):
     done = aurora_import.carry(wanted, only_look=False)
     assert scheduler.changes == ["createJob web"]
     assert (done["quotas"], done["refused"], done["late"]) == ([], {}, {})
-    assert done["remarks"] == ["The quota of www-data is left out. The embedded scheduler has no quotas."]
+    assert done["remarks"] == ["Skipping the quota for www-data. The embedded scheduler has no quotas."]
 
 
 def test_a_job_that_has_done_its_work_is_known_and_one_that_was_ended_is_not(aurora):
@@ -125,8 +125,8 @@ def test_what_cannot_be_as_it_was_is_told():
     assert [job.path for job in found.jobs] == ["www-data/prod/web"]
     assert found.jobs[0].description["taskConfig"]["priority"] == 0
     left_out, mixed = sorted(found.remarks)
-    assert left_out.startswith("www-data/prod/batch: left out.")
-    assert mixed.startswith("www-data/prod/web: instances 1 had other settings")
+    assert left_out.startswith("www-data/prod/batch: skipped.")
+    assert mixed.startswith("www-data/prod/web: instances 1 had a different configuration")
 
 
 def test_what_is_refused_and_what_waits_is_told_with_the_reason(aurora):
@@ -154,7 +154,7 @@ def test_a_task_that_fails_again_and_again_is_told_with_the_reason(aurora):
         "taskEvents": [waits],
         "ancestorId": "web-0",
     }
-    said = f"THROTTLED: {waits['message']}. The task before it was FAILED: Failed health check!"
+    said = f"THROTTLED: {waits['message']}. The previous task ended in state FAILED: Failed health check!"
     assert bring.wait(here, found.jobs, 0) == {"www-data/prod/web/0": said}
 
 
@@ -187,7 +187,7 @@ def test_whoever_leads_is_asked(aurora):
     _scheduler, here = aurora
     with serving(lambda *_call: (307, b"")) as second, serving(lambda *_call: (503, b"")) as third:
         ports = [1, second, third]
-        with pytest.raises(leader.Absent, match="No Aurora scheduler is leading"):
+        with pytest.raises(leader.Absent, match="No leading Aurora scheduler found"):
             leader.Leader([{"host": "127.0.0.1", "ports": ports}], 0).call("getJobs")
         ports.append(here.places[0][1])
         assert leader.Leader([{"host": "127.0.0.1", "ports": ports}], 0).call("getJobs") == {"configs": []}

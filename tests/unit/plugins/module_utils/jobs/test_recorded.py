@@ -33,10 +33,10 @@ def again(*names: str) -> Answer:
         ("refused for want of a quota", leader.Declined, "^Insufficient resource quota: CPU quota exceeded by 0.20"),
         ("refused as not allowed", leader.Declined, "not configured to allow the container type DOCKER$"),
         ("cron refused as it exists", leader.Declined, "^A service task may not be run on a cron schedule$"),
-        ("login missing", leader.Declined, "it asks for credentials"),
+        ("login missing", leader.Declined, "the daemon requires credentials"),
         ("permission missing", leader.Declined, "^Subject guest is not permitted to"),
-        ("does not lead", leader.Absent, "does not lead"),
-        ("no leader yet", leader.Absent, "knows no leader yet"),
+        ("does not lead", leader.Absent, "is not the leader"),
+        ("no leader yet", leader.Absent, "reports no leader yet"),
     ],
 )
 def test_a_refusal_is_told_in_the_scheduler_s_words(name, error, said):
@@ -106,7 +106,7 @@ def test_a_backup_has_all_that_was_to_run():
 def test_a_backup_may_be_packed_as_it_was_copied():
     packed = (HERE / "scheduler-backup-0.22.gz").read_bytes()
     assert saved.read(packed) == saved.read(gzip.decompress(packed))
-    with pytest.raises(saved.NoBackup, match="packed with gzip, and damaged"):
+    with pytest.raises(saved.NoBackup, match="corrupt gzip data"):
         saved.read(packed[:100])
 
 
@@ -131,4 +131,4 @@ def test_a_backup_of_0_12_gives_jobs_as_they_are_today():
 def test_quotas_that_only_a_database_script_has_are_told():
     found = saved.read(gzip.decompress((HERE / "scheduler-backup-0.18-not-hydrated.gz").read_bytes()))
     assert ([job.path for job in found.jobs][-1], found.quotas) == ("www-data/prod/web", {})
-    assert found.remarks[0].startswith("The quotas are not in this backup")
+    assert found.remarks[0].startswith("This backup contains no quotas")

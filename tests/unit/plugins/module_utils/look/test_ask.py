@@ -50,7 +50,7 @@ def daemon(answers: dict[str, tuple[int, object]]):
         # Both answer like healthy masters to all but this: their registry's log never recovers, and each that leads gives up after a minute.
         (1, 0, 200, "leader", "has not recovered"),
         (0, 0, 307, "follower", "has not recovered"),
-        (0, 1, 503, "none", "knows no leader"),
+        (0, 1, 503, "none", "reports no leader"),
     ],
 )
 def test_a_master_is_healthy_if_it_knows_the_leader_and_has_its_registry(elected, recovered, status, mode, message):

@@ -30,7 +30,7 @@ def test_each_ensemble_has_one_leader():
     state = seen()
     state["members"]["zookeeper"]["b"] = answer("leader")
     state["members"]["mesos_master"]["b"] = answer("down", "b:5050: Connection refused")
-    assert leaderless(state) == ["zookeeper has several leaders: a and b", "no mesos_master is leading"]
+    assert leaderless(state) == ["zookeeper has multiple leaders: a and b", "mesos_master has no leader"]
     assert "mesos_master on b: b:5050: Connection refused" in problems(state, [])
 
 
@@ -43,7 +43,7 @@ def test_a_leader_that_does_not_do_its_work_does_not_lead():
 def test_an_agent_counts_when_the_leading_master_counts_on_it():
     state = seen()
     state["agents"][1]["active"] = False
-    assert problems(state, []) == ["mesos_slave on b: the leading master lists it as inactive, or not at all"]
+    assert problems(state, []) == ["mesos_slave on b: the agent is inactive or unknown to the leading master"]
     state["agents"][1]["drained"] = True
     assert problems(state, []) == []
     state["agents"][1]["drained"] = False
@@ -54,4 +54,4 @@ def test_an_agent_counts_when_the_leading_master_counts_on_it():
 def test_as_many_tasks_of_a_name_run_as_before():
     state = seen()
     state["tasks"].append({"id": "2", "name": "web", "state": "TASK_STAGING", "agent": "b"})
-    assert problems(state, ["web", "web", "db"]) == ["1 of web not running", "1 of db not running"]
+    assert problems(state, ["web", "web", "db"]) == ["web: 1 task is not running", "db: 1 task is not running"]

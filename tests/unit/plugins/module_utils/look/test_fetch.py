@@ -98,7 +98,7 @@ def test_a_daemon_with_tls_is_verified(serve, know, store):
 def test_no_password_goes_in_the_clear_where_tls_is_expected(serve, know, store):
     server = serve(tls=False)
     directory = know(authority=store.path("ca.crt"))
-    with pytest.raises(fetch.Refused, match="without TLS"):
+    with pytest.raises(fetch.Refused, match="password over plain HTTP"):
         fetch.fetch("localhost", server.server_port, "/", 5)
     assert server.shown == [None]
     (directory / "transition").touch()
@@ -112,4 +112,4 @@ def test_a_daemon_that_lets_nobody_in_is_not_taken_for_one_that_is_down(serve, k
     server = serve(tls=False)
     answer = ask.ask("mesos_slave", "localhost", [server.server_port])
     assert (answer["mode"], answer["healthy"]) == ("silent", False)
-    assert "asks for credentials" in answer["message"]
+    assert "requires credentials" in answer["message"]

@@ -32,7 +32,7 @@ def active_since(text):
 )
 def test_it_is_told_once_it_has_had_time_to_start(port, since, now, told):
     said = listening.silence(active_since(since), "aurora-scheduler.service", port, now=now)
-    assert (f"nothing listens on its port {port}" in said) is told
+    assert (f"nothing is listening on port {port}" in said) is told
 
 
 def test_one_that_listens_at_any_address_is_not_told(port):

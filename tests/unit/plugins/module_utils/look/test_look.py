@@ -79,7 +79,7 @@ def test_settings_in_files_that_settings_name(tmp_path):
 
 def test_more_than_settings_are_is_refused_at_once(tmp_path):
     (tmp_path / "settings").write_bytes(b"#" * (look.LARGEST + 1))
-    with pytest.raises(ValueError, match="more than 4 MiB"):
+    with pytest.raises(ValueError, match="larger than 4 MiB"):
         look.settings(str(tmp_path / "settings"), "mesos", [])
 
 
@@ -120,14 +120,14 @@ def test_a_unit_runs_with_what_is_there_or_says_what_it_has_not_read(tmp_path, m
     monkeypatch.setattr(look, "NOTES", str(tmp_path))
     settings = tmp_path / "settings"
     settings.write_text("old")
-    assert look.unit_has_read("a.service", "") == "it has no record of the settings that it runs with"
+    assert look.unit_has_read("a.service", "") == "has no record of the settings it was started with"
     (tmp_path / "a.service.sha256").write_text(f"{hashlib.sha256(b'old').hexdigest()}  {settings}\n")
     (tmp_path / "a.service.versions").write_text("mesos\t1.10\n")
     assert look.unit_has_read("a.service", "mesos\t1.10\n") == ""
     # A version that a pattern such as 3.* matched before and after is another one all the same.
-    assert look.unit_has_read("a.service", "mesos\t1.11\n") == "runs with mesos 1.10"
+    assert look.unit_has_read("a.service", "mesos\t1.11\n") == "is still running mesos 1.10"
     settings.write_text("new")
-    assert look.unit_has_read("a.service", "mesos\t1.10\n") == "has not read settings"
+    assert look.unit_has_read("a.service", "mesos\t1.10\n") == "has not loaded the current settings"
 
 
 def test_the_archive_of_either_layout_is_known(tmp_path):

@@ -20,7 +20,7 @@ def test_each_line_that_would_change_is_shown():
     assert set(old.splitlines()) - set(new.splitlines()) == {"MESOS_GC_DELAY=1days", "SHOP_TOKEN=(secret)"}
     assert set(new.splitlines()) - set(old.splitlines()) == {
         "MESOS_GC_DELAY=2days",
-        "SHOP_TOKEN=(secret) (another one)",
+        "SHOP_TOKEN=(secret) (changed)",
     }
     assert "MESOS_CREDENTIAL=/etc/aurora-cluster/mesos-agent-credential.json\n" in old
     assert "MESOS_ZK=zk://(secret)@zk1:2181/mesos\n" in old

@@ -104,4 +104,4 @@ def test_a_log_leaves_out_what_hides_the_cause():
     ],
 )
 def test_a_scheduler_for_another_mesos_is_told_in_words(said, helps):
-    assert ("built for another Mesos" in remedy(f"Started.\n{said}\nFailed.")) is helps
+    assert ("built against a different Mesos version" in remedy(f"Started.\n{said}\nFailed.")) is helps

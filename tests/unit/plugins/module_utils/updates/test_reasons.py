@@ -17,7 +17,7 @@ def newer(one: str, two: str) -> bool:
 
 def test_a_newer_kernel_is_a_reason():
     images = {"linux-image-6.1.0-37-amd64": "6.1.137-1", "linux-image-6.1.0-40-amd64": "6.1.153-1"}
-    assert reasons.kernel(RUNNING, images, newer) == "kernel 6.1.153-1 is installed, 6.1.137-1 runs"
+    assert reasons.kernel(RUNNING, images, newer) == "kernel 6.1.153-1 is installed, but 6.1.137-1 is running"
     assert reasons.kernel(RUNNING, {"linux-image-6.1.0-37-amd64": "6.1.137-1"}, newer) == ""
     assert reasons.kernel("#1 SMP my own", images, newer) == ""  # nobody can tell
 
@@ -28,7 +28,7 @@ def test_packages_ask_for_a_reboot(tmp_path):
     (tmp_path / "run/reboot-required").touch()
     assert reasons.required(str(tmp_path)) == "/run/reboot-required exists"
     (tmp_path / "run/reboot-required.pkgs").write_text("libc6\ndbus\nlibc6\n")
-    assert reasons.required(str(tmp_path)) == "asked for by dbus, libc6"
+    assert reasons.required(str(tmp_path)) == "reboot required by dbus, libc6"
 
 
 def test_replaced_files_are_those_of_programs(tmp_path, monkeypatch):
@@ -55,5 +55,5 @@ def test_a_new_kernel_needs_room_in_boot():
 
 def test_a_full_file_system_is_named():
     [sentence] = room.lacking({"download": 10**15, "installed": 0}, [])[:1]
-    assert "which has" in sentence
+    assert "but only" in sentence
     assert room.lacking({"download": 0, "installed": 0}, []) == []
