@@ -20,7 +20,7 @@
   any_errors_fatal: true
   become: true
   tasks: &turn
-    - name: Change the Mesos agent
+    - name: Update the Mesos agent
       ansible.builtin.import_tasks: tasks/member.yml
       vars: *agent
 
@@ -29,7 +29,7 @@
         seconds: "{{ aurora_cluster_pause_between_members }}"
       when: aurora_cluster_pause_between_members | default(0) | int > 0 and not ansible_check_mode
 
-- name: Drain and renew a canary, then batches of Mesos agents
+- name: Drain and re-register a canary, then batches of Mesos agents
   hosts: "{{ hostvars | default({}) | aurora.cluster.plan_hosts('mesos_slave', 'renew') }}"
   gather_facts: false
   strategy: ansible.builtin.linear

@@ -1,12 +1,12 @@
 ---
 # Imported first by what would do nothing without machines, and look as if all were well.
-- name: Refuse an inventory without machines
+- name: Check that the inventory has machines
   hosts: "{{ 'localhost,all' | aurora.cluster._with_whole_values }}"
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Refuse an inventory without machines
+    - name: Check that the inventory has machines
       ansible.builtin.fail:
-        msg: Nothing has been changed. The group aurora_cluster has no host. Name your inventory with -i, or in ANSIBLE_INVENTORY.
+        msg: Nothing has been changed. The aurora_cluster group has no hosts. Specify your inventory with -i or ANSIBLE_INVENTORY.
       when: groups['aurora_cluster'] | default([]) | length == 0
       run_once: true

@@ -4,10 +4,10 @@
 # A run that has something to do then holds the lock on the cluster until its last play gives it back (verify.yml, or tasks/unlock.yml);
 # `changes` says whether it has where the plan does not, and `planned: false` that nothing of the plan is carried out, so that nothing in it is refused.
 # With `shown: false` the plan is not shown either, because a playbook has another one.
-- name: Recognise the machine that monitors the cluster
+- name: Detect the monitoring machine
   ansible.builtin.import_playbook: _monitored.yml
 
-- name: Gather the facts that preflight did not gather
+- name: Gather the remaining facts
   hosts: "{{ groups['aurora_cluster'] | default([]) | aurora.cluster._unseen(hostvars | default({}), groups, __components, operation | default('')) | list
     | default('all:!all', true) | aurora.cluster.preloaded }}"
   gather_facts: false
@@ -42,7 +42,7 @@
     __changes: "{{ changes | default(__aurora_cluster_plan.to_do) and not ansible_check_mode }}"
   tasks:
     # The strategy above lets the other machines go on when one fails.
-    - name: Refuse to plan if a machine could not be inspected
+    - name: Fail if a machine could not be inspected
       ansible.builtin.fail:
         msg: "Could not inspect {{ __unseen | join(', ') }}; see the error above. Fix it and run the same command again."
       vars:
@@ -54,7 +54,7 @@
     - name: Plan
       ansible.builtin.set_fact:
         __aurora_cluster_plan: "{{ hostvars | aurora.cluster.cluster_plan(groups, ansible_play_hosts, __components,
-          dict(__components | product(['asked for'])) if restart | default(false) else {}, operation | default(''),
+          dict(__components | product(['requested'])) if restart | default(false) else {}, operation | default(''),
           resize_gone | default(false) | bool) }}"
         __aurora_cluster_planned: "{{ now().timestamp() }}"
       run_once: true

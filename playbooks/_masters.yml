@@ -1,16 +1,17 @@
 ---
 # Imported first by what asks the Mesos masters to drain agents.
-- name: Refuse an inventory without machines
+- name: Check that the inventory has machines
   ansible.builtin.import_playbook: _inventory.yml
 
-- name: Refuse an inventory without masters
+- name: Check that the inventory has Mesos masters
   hosts: localhost,all
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Refuse an inventory without masters
+    - name: Check that the inventory has Mesos masters
       ansible.builtin.fail:
         msg: >-
-          Nothing has been changed. The group mesos_master has no host, and only Mesos masters can drain agents. Use an inventory that has the masters too.
+          Nothing has been changed. The mesos_master group has no hosts, but draining agents requires a Mesos master. Use an inventory that includes the
+          masters.
       when: groups['mesos_master'] | default([]) | length == 0
       run_once: true

@@ -1,13 +1,13 @@
 ---
 # Once preflight or a status has seen the machines: one that monitors the cluster goes on doing so, though the inventory does not name it.
-- name: Recognise the machine that monitors the cluster
+- name: Detect the monitoring machine
   hosts: "{{ groups['cluster_monitoring'] | default([]) | ternary([], hostvars | default({}) | aurora.cluster._monitored_on(groups))
     | default('all:!all', true) }}"
   gather_facts: false
   strategy: ansible.builtin.linear # another one does not group hosts
   tags: [always]
   tasks:
-    - name: Add the machine with the monitoring to its group
+    - name: Add the machine to the cluster_monitoring group
       ansible.builtin.group_by:
         key: cluster_monitoring
       changed_when: false

@@ -1,25 +1,25 @@
 ---
 # After _look.yml. `monitors` are the machines whose monitoring is brought up to date, and `machines` those that get an exporter of their own figures.
-- name: Let Prometheus read the figures of the machines
+- name: Expose machine metrics to Prometheus
   hosts: "{{ groups['cluster_monitoring'] | default([])
     | ternary(machines | default(hostvars | default({}) | aurora.cluster.plan_hosts(states=['new'])), 'all:!all') }}"
   gather_facts: false
   strategy: ansible.builtin.free
   become: true
   tasks:
-    - name: Install and start the exporter of the machine's own figures
+    - name: Install and start the node exporter
       ansible.builtin.include_role:
         name: aurora.cluster.cluster_monitoring
         tasks_from: machine
         rolespec_validate: false # preflight has
 
-- name: Install, configure and start the monitoring
+- name: Install, configure and start monitoring
   hosts: "{{ monitors | default(hostvars | default({}) | aurora.cluster.plan_hosts('cluster_monitoring', ['start', 'roll'])) | default('all:!all', true) }}"
   gather_facts: false
   strategy: ansible.builtin.linear
   any_errors_fatal: true
   become: true
   tasks:
-    - name: Install, configure and start the monitoring
+    - name: Install, configure and start monitoring
       ansible.builtin.include_role:
         name: aurora.cluster.cluster_monitoring

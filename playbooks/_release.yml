@@ -1,6 +1,6 @@
 ---
 # Imported before anything is changed: who names a release of Aurora's own scheduler gets its package, or one message, on this computer.
-- name: Download the release of Aurora's scheduler
+- name: Download the Aurora scheduler release
   hosts: "{{ groups['aurora_scheduler'] | default([]) | map('extract', hostvars | default({})) | selectattr('aurora_scheduler_release', 'defined')
     | selectattr('aurora_scheduler_release') | map(attribute='inventory_hostname') | first | default('all:!all') | aurora.cluster._with_whole_values }}"
   gather_facts: false
@@ -8,7 +8,7 @@
   any_errors_fatal: true
   tags: [always, preflight, preflight_inventory]
   tasks:
-    - name: Download the release of Aurora's scheduler
+    - name: Download the Aurora scheduler release
       ansible.builtin.include_role:
         name: aurora.cluster.aurora_scheduler
         tasks_from: _release

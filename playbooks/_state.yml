@@ -7,7 +7,7 @@
   become: true
   ignore_unreachable: true
   tasks:
-    - name: Check whether the daemons run
+    - name: Check whether the daemons are running
       ansible.builtin.command:
         argv: "{{ ['systemctl', 'is-active'] + inventory_hostname | aurora.cluster.cluster_units(groups, hostvars) }}"
       register: __aurora_cluster_daemons
@@ -15,7 +15,7 @@
       failed_when: false # the table shows what the machine could not answer
       check_mode: false
 
-    - name: Skip a machine that does not answer
+    - name: Skip unreachable machines
       ansible.builtin.meta: end_host
       when: __aurora_cluster_daemons.unreachable | default(false)
 
@@ -30,7 +30,7 @@
       register: __aurora_cluster_state
       run_once: true
 
-- name: Recognise the machine that monitors the cluster
+- name: Detect the monitoring machine
   ansible.builtin.import_playbook: _monitored.yml
 
 - name: Gather facts about the other components

@@ -1,6 +1,6 @@
 ---
 # The last play of each playbook that changes something.
-- name: End the run
+- name: Finish the run
   hosts: "{{ hostvars | default({}) | aurora.cluster._lock_hosts(groups, '__aurora_cluster_lock') }}"
   gather_facts: false
   strategy: ansible.builtin.linear

@@ -1,7 +1,7 @@
 ---
 # Imported first by what cannot be done to a part of a cluster, with `why`.
-- name: Refuse an inventory without machines
+- name: Check that the inventory has machines
   ansible.builtin.import_playbook: _inventory.yml
 
-- name: Refuse --limit
+- name: Check that --limit is not used
   ansible.builtin.import_playbook: _unlimited.yml

@@ -1,6 +1,6 @@
 ---
 # Changes nothing. Ends with an error if something of the cluster is open to everybody.
-- name: Refuse an inventory without machines
+- name: Check that the inventory has machines
   ansible.builtin.import_playbook: _inventory.yml
 
 - name: Find security problems
@@ -9,7 +9,7 @@
   strategy: ansible.builtin.linear
   become: true
   tasks:
-    - name: Query the machine's daemons without a login
+    - name: Query the daemons without credentials
       aurora.cluster.security_report:
         host: "{{ inventory_hostname }}"
         members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
@@ -22,7 +22,7 @@
             - "{{ hostvars | aurora.cluster.setting(groups, 'aurora_scheduler_log_zk_group_path') }}"
       register: __report
 
-    - name: Report what is open on purpose, or cannot be closed
+    - name: Report intentional or unavoidable exposure
       aurora.cluster.show:
         lines: "{{ __remarks }}"
       vars:

@@ -1,22 +1,22 @@
 ---
 # Writes a backup of what ZooKeeper, the Mesos masters and the Aurora schedulers hold into a directory on the controller.
-- name: Refuse --limit
+- name: Check that --limit is not used
   ansible.builtin.import_playbook: _whole.yml
   vars:
-    why: The backup comes from the leaders, and any machine may be a leader.
+    why: Backups are taken from the leaders, and any machine may be a leader.
 
 - name: Query every machine
   ansible.builtin.import_playbook: _state.yml
 
-- name: Fail if no machine answers
+- name: Check that at least one machine is reachable
   hosts: localhost,all
   gather_facts: false
   any_errors_fatal: true
   tasks:
     # The plays after this one would have no hosts, which is no error for Ansible, nor for the timer that makes a backup every night.
-    - name: Fail because there is no backup
+    - name: Fail if all machines are unreachable
       ansible.builtin.fail:
-        msg: Nothing has been changed. There is no backup, because none of {{ groups['aurora_cluster'] | join(', ') }} answers.
+        msg: Nothing has been changed. No backup was made because all machines are unreachable ({{ groups['aurora_cluster'] | join(', ') }}).
       when: groups['aurora_cluster'] | map('extract', hostvars) | rejectattr('__aurora_cluster_daemons.unreachable', 'defined') | length == 0
       run_once: true
 
@@ -29,7 +29,7 @@
   any_errors_fatal: true
   become: true
   tasks:
-    - name: Take the lock
+    - name: Acquire the lock
       ansible.builtin.import_tasks: tasks/lock.yml
       when: not ansible_check_mode
 
@@ -38,7 +38,7 @@
   vars:
     answering: *answering
 
-- name: End the run
+- name: Finish the run
   hosts: *answering
   gather_facts: false
   strategy: ansible.builtin.linear

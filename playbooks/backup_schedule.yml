@@ -1,7 +1,7 @@
 ---
 # Has this computer back up the cluster by a systemd timer: -e backup_schedule=daily, or another time that systemd.time(7) knows; `never` removes it.
 # The timer does what the person who runs this does: the same inventories, from the same directory.
-- name: Back up the cluster by a timer
+- name: Schedule backups with a systemd timer
   hosts: "{{ 'localhost' | aurora.cluster._with_whole_values }}"
   connection: local
   gather_facts: false
@@ -15,7 +15,7 @@
       + ['--extra-vars=' ~ __variables | to_json, 'aurora.cluster.backup'] }}"
     __runs: "{{ __systemd.stdout | default('') in ['initializing', 'starting', 'running', 'degraded', 'maintenance', 'stopping'] }}"
   tasks:
-    - name: Validate the time with systemd
+    - name: Validate the schedule with systemd
       ansible.builtin.command:
         argv: [systemd-analyze, calendar, "{{ backup_schedule | default('') }}"]
       environment: {LC_ALL: C.UTF-8}
@@ -25,26 +25,26 @@
       failed_when: __time.rc not in [0, 1] # 1: it does not
       when: backup_schedule | default('') != 'never'
 
-    - name: Refuse a time that systemd does not know
+    - name: Fail if the schedule is invalid
       ansible.builtin.fail:
         msg: >-
-          Nothing has been changed. backup_schedule is {{ backup_schedule | default('not set') }}. Set it to never, or to a time in the format of
-          systemd.time(7): -e backup_schedule=daily, or -e '{"backup_schedule": "*-*-* 03:00"}'.
+          Nothing has been changed. backup_schedule {{ '(' ~ backup_schedule ~ ') is invalid' if backup_schedule is defined else 'is not set' }}. Set it to
+          never or to a systemd.time(7) calendar expression, such as -e backup_schedule=daily or -e '{"backup_schedule": "*-*-* 03:00"}'.
       when: __time.rc | default(0) != 0
 
-    - name: Refuse a time in the past
+    - name: Fail if the schedule is in the past
       ansible.builtin.fail:
         msg: >-
-          Nothing has been changed. backup_schedule is {{ backup_schedule }}, a time in the past that does not repeat. Set it to a time that repeats:
-          -e backup_schedule=daily, or -e '{"backup_schedule": "*-*-* 03:00"}'.
+          Nothing has been changed. backup_schedule ({{ backup_schedule }}) is in the past and would never trigger. Use a recurring schedule, such as
+          -e backup_schedule=daily or -e '{"backup_schedule": "*-*-* 03:00"}'.
       when: "'Next elapse: never' in __time.stdout | default('')"
 
-    - name: Require a valid number of backups to keep
+    - name: Validate backup_keep
       ansible.builtin.fail:
-        msg: Nothing has been changed. backup_keep is {{ backup_keep }}. Set it to the number of backups to keep, 1 or more.
+        msg: Nothing has been changed. Invalid backup_keep ({{ backup_keep }}). Set it to the number of backups to keep (1 or more).
       when: backup_keep is defined and backup_keep | string is not regex('^[1-9][0-9]*$')
 
-    - name: Check whether systemd runs on this computer
+    - name: Check whether systemd is running on the controller
       ansible.builtin.command:
         argv: [systemctl, is-system-running]
       register: __systemd
@@ -52,14 +52,14 @@
       check_mode: false
       failed_when: false # it says "offline" where it does not, and may not be there
 
-    - name: Refuse a timer on a computer without systemd
+    - name: Fail if systemd is not running on the controller
       ansible.builtin.fail:
         msg: >-
-          Nothing has been changed. A timer needs systemd, which does not run on this computer. Have cron, or another scheduler, run this command in
+          Nothing has been changed. Cannot create a timer because systemd is not running on the controller. Use cron or a similar tool to run this command in
           {{ __directory }}: {{ __command | map('quote') | join(' ') }}
       when: backup_schedule != 'never' and not __runs
 
-    - name: Write the timer and service of the backup
+    - name: Write the backup timer and service units
       ansible.builtin.template:
         src: backup.{{ item }}.j2
         dest: /etc/systemd/system/{{ __name }}.{{ item }}
@@ -88,7 +88,7 @@
       become: true
       when: backup_schedule == 'never' and __runs
 
-    - name: Remove the files of the backup
+    - name: Remove the backup timer and service units
       ansible.builtin.file:
         path: /etc/systemd/system/{{ item }}
         state: absent

@@ -1,16 +1,16 @@
 ---
 # Builds Aurora or Mesos in a checkout of the user's, and keeps the archives for the roles; docs/which-aurora.md.
-- name: Find the machine that builds
+- name: Find the build machine
   hosts: "{{ 'localhost' | aurora.cluster._with_whole_values }}"
   connection: local
   gather_facts: false
   vars:
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
   tasks:
-    - name: Refuse a machine that is not in the inventory
+    - name: Check that the build machine is in the inventory
       ansible.builtin.fail:
         msg: >-
-          Nothing has been built. build_machine is {{ build_machine }}, which is not in the inventory: correct it, or leave it out to build on this computer.
+          Nothing has been built. build_machine ({{ build_machine }}) is not in the inventory. Correct it, or unset it to build on the controller.
       when: build_machine | default('localhost') not in groups['all'] + ['localhost']
 
 # Only a second play can read the variable from the inventory, because Ansible has no machine's variables when it chooses those of the first.
@@ -22,6 +22,6 @@
     ansible_connection: "{{ 'local' if __here else hostvars[inventory_hostname].ansible_connection | default('ssh') }}"
     ansible_python_interpreter: "{{ ansible_playbook_python if __here else hostvars[inventory_hostname].ansible_python_interpreter | default('auto_silent') }}"
   tasks:
-    - name: Build the archives and keep them
+    - name: Build and store the archives
       ansible.builtin.import_role:
         name: aurora.cluster.build

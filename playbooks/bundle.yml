@@ -1,6 +1,6 @@
 ---
 # Where there is a network, for one where there is none: completes the directory of packages; docs/networks.md.
-- name: Require a directory for the bundle
+- name: Check that the bundle directory is set
   hosts: "{{ 'localhost' | aurora.cluster._with_whole_values }}"
   connection: local
   gather_facts: false
@@ -10,24 +10,24 @@
     __directory: "{{ (hostvars[(groups['aurora_cluster'] | default([], true) + ['localhost']) | first].aurora_cluster_packages | default({}, true)).directory
       | default('', true) }}"
   tasks:
-    - name: Require a directory for the bundle
+    - name: Check that the bundle directory is set
       ansible.builtin.fail:
         msg: >-
-          Nothing has been downloaded. aurora_cluster_packages names no directory. In the inventory's group all, set it to {directory: …}, the
-          directory on this computer for the packages.
+          Nothing has been downloaded. aurora_cluster_packages does not specify a directory. In the inventory group "all", set it to {directory: …} with the
+          path on the controller where the packages should be stored.
       when: __directory | length == 0
 
 # After the first play, because hostvars is not defined before it.
-- name: Download the release of Aurora's scheduler
+- name: Download the Aurora scheduler release
   ansible.builtin.import_playbook: _release.yml
 
-- name: Download everything that an installation needs
+- name: Download everything needed for an offline installation
   hosts: localhost
   connection: local
   gather_facts: false
   vars: *here
   tasks:
-    - name: Download ansible-core and the libraries of the collection
+    - name: Download ansible-core and the collection's Python dependencies
       ansible.builtin.command:
         argv:
           - "{{ ansible_playbook_python }}"

@@ -1,23 +1,23 @@
 ---
 # Changes nothing on the machines. Writes one archive on the controller, for a person who helps from afar.
-- name: Refuse an inventory without machines
+- name: Check that the inventory has machines
   ansible.builtin.import_playbook: _inventory.yml
 
 - name: Query every machine
   ansible.builtin.import_playbook: _state.yml
 
-- name: Collect reports of every machine
+- name: Collect reports from every machine
   hosts: aurora_cluster
   gather_facts: false
   strategy: ansible.builtin.linear
   become: true
   ignore_unreachable: true
   tasks:
-    - name: Skip a machine that does not answer
+    - name: Skip unreachable machines
       ansible.builtin.meta: end_host
       when: __aurora_cluster_daemons.unreachable | default(false)
 
-    - name: Name the archive
+    - name: Choose the archive name
       ansible.builtin.set_fact:
         __aurora_cluster_report: "{{ collect_directory | default('.') | expanduser | realpath
           }}/{{ groups | aurora.cluster.cluster_name(hostvars) }}-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}"
@@ -63,7 +63,7 @@
             state: absent
           changed_when: false
 
-    - name: List the names of ZooKeeper's nodes
+    - name: List the znodes
       aurora.cluster.zookeeper_nodes:
         servers: "{{ groups['zookeeper'] | aurora.cluster.zk_endpoints(hostvars) }}"
       register: __nodes
@@ -76,7 +76,8 @@
         texts:
           status.txt: "{{ (__status.text + [''] + __status.problems) | join('\n') }}"
           plan.txt: "{{ __status.plan | join('\n') }}"
-          zookeeper.txt: "{{ ([__nodes.problem] + __nodes.nodes if 'nodes' in __nodes else ['There is no ZooKeeper.']) | select | join('\n') }}"
+          zookeeper.txt: "{{ ([__nodes.problem] + __nodes.nodes if 'nodes' in __nodes else ['The inventory has no ZooKeeper servers.'])
+            | select | join('\n') }}"
       vars:
         <<: *controller
         __status: "{{ __aurora_cluster_status }}"
@@ -85,18 +86,18 @@
       become: false
       run_once: true
 
-    - name: Report where the archive is
+    - name: Show the archive path
       ansible.builtin.debug:
-        msg: "Written: {{ __written.path }}"
+        msg: "Wrote {{ __written.path }}"
       run_once: true
 
-- name: Report what the archive lacks
+- name: Report what is missing from the archive
   hosts: localhost,all
   gather_facts: false
   tasks:
-    - name: Report machines that did not answer
+    - name: Report unreachable machines
       ansible.builtin.fail:
-        msg: "{{ __silent | join(', ') }} did not answer, so the archive has no report from there."
+        msg: "The archive is incomplete: no report was collected from {{ __silent | join(', ') }} (unreachable)."
       vars:
         __silent: "{{ hostvars.values() | selectattr('__aurora_cluster_daemons.unreachable', 'defined') | map(attribute='inventory_hostname') }}"
       when: __silent | length > 0

@@ -1,8 +1,8 @@
 ---
-- name: Refuse --limit
+- name: Check that --limit is not used
   ansible.builtin.import_playbook: _unlimited.yml
   vars:
-    why: All machines of the inventory are removed together.
+    why: All machines in the inventory are removed together.
 
 - name: Remove the machines
   hosts: localhost
@@ -11,7 +11,7 @@
   vars:
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
   tasks:
-    - name: Require a provider
+    - name: Check that a provider is set
       ansible.builtin.import_tasks: tasks/provider.yml
 
     - name: Remove the machines with the inventory's provider
@@ -19,7 +19,7 @@
         name: aurora.cluster.instances_{{ aurora_cluster_provider }}
         tasks_from: absent
 
-- name: Remove the cluster's names from the controller's hosts file
+- name: Remove the cluster's entries from the controller's hosts file
   ansible.builtin.import_playbook: hosts_controller.yml
   vars:
     hosts_state: absent

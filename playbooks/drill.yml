@@ -1,7 +1,7 @@
 ---
 # Makes daemons and machines fail on purpose, one failure after another, and tells what the cluster made of each. Every failure that lasts is
 # undone by the machine that has it, whatever becomes of this run.
-- name: Refuse --limit
+- name: Check that --limit is not used
   ansible.builtin.import_playbook: _whole.yml
   vars:
     why: Any machine may be a leader, so a drill needs the whole cluster.
@@ -11,7 +11,7 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Read which failures to cause
+    - name: Read the list of failures to inject
       ansible.builtin.import_tasks: tasks/choose.yml
       vars:
         choice: drill_failures
@@ -22,11 +22,11 @@
       ansible.builtin.import_tasks: tasks/confirm.yml
       vars:
         loss: >-
-          This drill makes the cluster fail on purpose: {{ __aurora_cluster_chosen | join(', ') }}.
-          {{ 'The reboot ends all tasks, and Aurora replaces them.' if 'reboot' in __aurora_cluster_chosen else 'Running tasks should survive.' }}
+          This drill deliberately injects failures into the cluster: {{ __aurora_cluster_chosen | join(', ') }}.
+          {{ 'The reboot will kill all tasks, and Aurora will reschedule them.' if 'reboot' in __aurora_cluster_chosen else 'Running tasks should survive.' }}
       when: not ansible_check_mode
 
-- name: Check that only machines of the cluster would fail
+- name: Check that the drill affects only cluster machines
   hosts: aurora_cluster
   gather_facts: false
   strategy: ansible.builtin.linear
@@ -39,7 +39,7 @@
       changed_when: false
       check_mode: false
 
-    - name: Find the controller among the machines
+    - name: Read the controller's boot ID and PID namespace
       ansible.builtin.command:
         argv: *computer
       register: __controller
@@ -52,17 +52,17 @@
         ansible_become: false
       run_once: true
 
-    - name: Refuse the controller, and machines that are not reached by ssh
+    - name: Fail if a machine is the controller or does not use SSH
       ansible.builtin.fail:
         msg: >-
-          Nothing has been changed. {{ inventory_hostname }} {{ 'is the computer that runs this playbook' if __machine.stdout == __controller.stdout
-          else 'is not reached by ssh' }}. A drill is for machines that may fail.
+          Nothing has been changed. {{ inventory_hostname }} {{ 'is the controller' if __machine.stdout == __controller.stdout
+          else 'does not use an SSH connection' }}. Run drills only on remote machines that can safely fail.
       when: __machine.stdout == __controller.stdout or ansible_connection | default('ssh') not in ['ssh', 'ansible.builtin.ssh']
 
 - name: Query every machine
   ansible.builtin.import_playbook: _state.yml
 
-- name: Require a healthy cluster
+- name: Check that the cluster is healthy
   hosts: localhost,all
   gather_facts: false
   any_errors_fatal: true
@@ -91,7 +91,7 @@
       ansible.builtin.include_tasks: tasks/lock.yml
       when: not ansible_check_mode
 
-    - name: Cause each failure
+    - name: Inject each failure
       ansible.builtin.include_tasks: tasks/drill.yml
       loop: "{{ __aurora_cluster_chosen }}"
       loop_control:
@@ -108,7 +108,7 @@
     - name: Unlock the cluster
       ansible.builtin.import_tasks: tasks/unlock.yml
 
-    - name: Fail if something was lost
+    - name: Fail if the drill found problems
       ansible.builtin.fail:
         msg: "{{ __problems | join('\n') }}"
       vars:

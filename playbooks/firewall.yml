@@ -1,9 +1,9 @@
 ---
 # Brings the machines' firewall to the wanted state, as every playbook does that writes the hosts files, and takes it away where firewall_enabled is false.
-- name: Refuse an inventory without machines
+- name: Check that the inventory has machines
   ansible.builtin.import_playbook: _inventory.yml
 
-- name: Configure the firewall of every machine
+- name: Configure the firewall on every machine
   hosts: aurora_cluster
   gather_facts: false
   strategy: ansible.builtin.linear

@@ -1,15 +1,15 @@
 ---
-- name: Require a devtools machine
+- name: Check for a devtools machine
   hosts: "{{ 'localhost' | aurora.cluster._with_whole_values }}"
   connection: local
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Refuse a cluster without Aurora's clients
+    - name: Fail if the devtools group is empty
       ansible.builtin.fail:
         msg: >-
-          The group devtools is empty, and Hello World is started from a machine in it. Add a host to it, then run
-          aurora.cluster.devtools and this playbook again.
+          Hello World is launched from a devtools machine, but the devtools group is empty. Add a host to the group, run aurora.cluster.devtools, then run this
+          playbook again.
       when: groups['devtools'] | default([]) | length == 0
 
 - name: Run Hello World
@@ -29,7 +29,7 @@
   tasks:
     - name: Run Hello World and read its output
       block:
-        - name: Launch the job and wait until it runs
+        - name: Launch the job and wait until it is running
           aurora.cluster.aurora_job:
             key: "{{ __job }}"
             content: "{{ lookup('ansible.builtin.file', 'hello_world.aurora', rstrip=false)
@@ -37,17 +37,17 @@
             timeout: 90
           register: __hello
 
-        - name: Read what the job printed
+        - name: Read the job output
           when: not ansible_check_mode
           block:
-            - name: Ask the agent for the sandbox of the task
+            - name: Get the task's sandbox path from the agent
               aurora.cluster.cluster_request:
                 host: "{{ __task.host }}"
                 port: "{{ __agent_port }}"
                 path: /state
               register: __agent
 
-            - name: Read the output of the task
+            - name: Read the task output
               aurora.cluster.cluster_request:
                 host: "{{ __task.host }}"
                 port: "{{ __agent_port }}"
@@ -60,7 +60,7 @@
             - name: Show the output
               aurora.cluster.show:
                 lines:
-                  - "{{ __job }} runs on {{ __task.host }} and printed:"
+                  - "{{ __job }} is running on {{ __task.host }} and printed:"
                   - "{{ __printed.json.data.splitlines() | first }}"
                   - "See it at {{ __page }}"
       rescue:
@@ -68,8 +68,7 @@
           ansible.builtin.fail:
             msg: >-
               {{ inventory_hostname }}: {{ __job }} printed no output.
-              {{ ('It runs on ' ~ __task.host ~ '; reading its output there failed: ' if __hello.tasks | default([]) | length > 0 else '')
+              {{ ('It is running on ' ~ __task.host ~ ', but its output could not be read: ' if __hello.tasks | default([]) | length > 0 else '')
               ~ ansible_failed_result.msg | default('no output') }}.
-              A task that stays PENDING usually asks for more cpus, memory or disk than an agent has left.
-              See the scheduler's reasons at {{ __page }}. `aurora job status {{ __job }}` on {{ inventory_hostname }} shows the
-              task's events. Then run this playbook again.
+              A task that stays PENDING usually needs more CPU, memory or disk than any agent has available. See {{ __page }} for the scheduler's reasons, or
+              run `aurora job status {{ __job }}` on {{ inventory_hostname }} for the task's events. Then run this playbook again.

@@ -1,5 +1,5 @@
 ---
-- name: Remove the cluster's names from every machine
+- name: Remove the cluster's hosts entries from every machine
   ansible.builtin.import_playbook: hosts.yml
   vars:
     hosts_state: absent

@@ -1,6 +1,6 @@
 ---
 # Writes nothing unless hosts_manage_controller is set. With -e hosts_state=absent the names go again, whatever it is set to.
-- name: Write the cluster's names on the controller
+- name: Update the hosts file on the controller
   hosts: "{{ 'localhost' | aurora.cluster._with_whole_values }}"
   connection: local
   gather_facts: false

@@ -1,9 +1,9 @@
 ---
 # Creates the jobs that another cluster had, or this one before its scheduler was replaced: -e import_from=FILE, a backup that an Aurora scheduler wrote.
-- name: Refuse an inventory without machines
+- name: Check that the inventory has machines
   ansible.builtin.import_playbook: _inventory.yml
 
-- name: Require a backup and a scheduler
+- name: Check for a backup and a scheduler
   hosts: localhost,all
   gather_facts: false
   any_errors_fatal: true
@@ -12,18 +12,18 @@
     # A blank at its end is seen only in quotes.
     __named: "{{ import_from if import_from == import_from | trim else import_from | to_json }}"
   tasks:
-    - name: Require a backup file
+    - name: Check that the backup file exists
       ansible.builtin.fail:
         msg: >-
-          Nothing has been changed. import_from is {{ __named ~ ', which is not a file on this computer' if import_from | default('') else 'not set' }}.
-          Name a backup that an Aurora scheduler wrote into its backup directory (-backup_dir), as in -e import_from=scheduler-backup-2026-12-22-10-00.
-          {{ 'To use a backup that aurora.cluster.backup wrote, run aurora.cluster.restore.' if __file is directory else '' }}
+          Nothing has been changed. import_from {{ '(' ~ __named ~ ') is not a file on the controller' if import_from | default('') else 'is not set' }}.
+          Specify a file from an Aurora scheduler's backup directory (-backup_dir), for example -e import_from=scheduler-backup-2026-12-22-10-00.
+          {{ 'To use a backup made by aurora.cluster.backup, run aurora.cluster.restore.' if __file is directory else '' }}
       when: __file is not file
       run_once: true
 
-    - name: Refuse a cluster without a scheduler
+    - name: Fail if the aurora_scheduler group is empty
       ansible.builtin.fail:
-        msg: Nothing has been changed. The group aurora_scheduler is empty, and the jobs need a scheduler.
+        msg: Nothing has been changed. Importing jobs requires a scheduler, but the aurora_scheduler group is empty.
       when: groups['aurora_scheduler'] | default([]) | length == 0
       run_once: true
 
@@ -37,7 +37,7 @@
     __masters: "{{ groups['mesos_master'] | default([]) | aurora.cluster.members(hostvars, 'mesos_master') }}"
   tasks:
     # Any scheduler's machine will do; one that is dead is left out of what follows.
-    - name: Find a machine that answers
+    - name: Find a reachable machine
       ansible.builtin.ping:
 
     - name: Create the missing jobs
@@ -70,7 +70,7 @@
           changed_when: false
           register: __seen
 
-        - name: Report what is in the backup
+        - name: Show the contents of the backup
           aurora.cluster.show:
             lines: |-
               {% if __seen.made %}The backup was made on {{ __seen.made }}.
@@ -79,10 +79,10 @@
               new: {{ job }} ({{ tasks ~ ' task' ~ ('s' if tasks > 1 else '') if tasks else 'cron' }})
               {% endfor %}
               {% for job in __seen.known %}
-              exists already, and is not changed: {{ job }}
+              already exists (unchanged): {{ job }}
               {% endfor %}
               {% for role in __seen.quotas %}
-              new: the quota of {{ role }}
+              new: quota for role {{ role }}
               {% endfor %}
               {% for remark in __seen.remarks %}
               {{ remark }}
@@ -91,34 +91,34 @@
         - name: Refuse a partial import
           ansible.builtin.fail:
             msg: |-
-              Nothing has been changed. {{ 'The backup has no job to import.' if __nothing else 'Not all of these jobs can run here:' }}
+              Nothing has been changed. {{ 'The backup contains no jobs to import.' if __nothing else 'Some jobs cannot run on this cluster:' }}
               {% for job, reason in __seen.refused.items() %}
               - {{ job }}: {{ reason }}
               {% endfor %}
               {% for job, tasks in __seen.without_room.items() %}
-              - {{ job }}: no agent has room for {{ tasks }} of {{ __seen.new[job] }} tasks
+              - {{ job }}: insufficient agent capacity for {{ tasks }} of {{ __seen.new[job] }} tasks
               {% endfor %}
               {% if not __nothing %}
-              Fix these problems, or import the rest with -e import_partly=true. Refused jobs are then left out, and tasks without room wait.
+              Fix these problems, or import the rest with -e import_partly=true. Rejected jobs will be skipped, and tasks that do not fit will stay pending.
               {% endif %}
           vars:
             __nothing: "{{ __seen.new | length + __seen.known | length + __seen.quotas | length == 0 }}"
             __wanting: "{{ __seen.refused | length + __seen.without_room | length > 0 }}"
           when: __nothing or (__wanting and not import_partly | default(false) | bool)
 
-        - name: Create the jobs, and wait until their tasks run
+        - name: Create the jobs and wait until their tasks are running
           aurora.cluster.aurora_import: *import
           register: __brought
           when: not ansible_check_mode
 
-        - name: Report jobs that do not run
+        - name: Report jobs that are not running
           ansible.builtin.fail:
             msg: |-
-              The jobs were imported, except these:
+              The import finished, but these jobs were rejected or are not running yet:
               {% for what, reason in __left.items() %}
               - {{ what }}: {{ reason }}
               {% endfor %}
-              Waiting tasks start as soon as they can. To see what is still missing, run this again: it creates nothing twice.
+              Pending tasks will start as soon as possible. To see what is still missing, run the import again; it does not create duplicates.
           vars: # what was refused before was left out on purpose
             __left: "{{ __brought.refused | dict2items | rejectattr('key', 'in', __seen.refused) | items2dict | combine(__brought.late) }}"
           when: not ansible_check_mode and __left | length > 0

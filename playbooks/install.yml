@@ -1,5 +1,5 @@
 ---
-- name: Refuse an inventory without machines
+- name: Check that the inventory has machines
   ansible.builtin.import_playbook: _inventory.yml
 
 - name: Check the inventory and the machines
@@ -8,8 +8,8 @@
 - name: Gather facts about every machine and plan
   ansible.builtin.import_playbook: _look.yml
 
-- name: Install programs
+- name: Install software
   ansible.builtin.import_playbook: _programs.yml
 
-- name: End the run
+- name: Finish the run
   ansible.builtin.import_playbook: _unlock.yml

@@ -1,23 +1,24 @@
 ---
 # Makes the cluster's jobs what job files say: -e jobs_from=~/jobs, a directory, a file, or several. --check shows the plan.
-- name: Refuse an inventory without machines
+- name: Check that the inventory has machines
   ansible.builtin.import_playbook: _inventory.yml
 
-- name: Require job files and a machine with Aurora's clients
+- name: Check for job files and a devtools machine
   hosts: localhost,all
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Refuse a run without job files
+    - name: Fail if jobs_from is not set
       ansible.builtin.fail:
-        msg: Nothing has been changed. jobs_from is not set. Name a directory of job files, as in -e jobs_from=~/jobs.
+        msg: Nothing has been changed. jobs_from is not set. Specify a directory of job files, for example -e jobs_from=~/jobs.
       when: not jobs_from | default('')
       run_once: true
 
-    - name: Refuse a cluster without Aurora's clients
+    - name: Fail if the devtools group is empty
       ansible.builtin.fail:
         msg: >-
-          Nothing has been changed. The group devtools is empty, and only its machines can read job files. Add a host to it, and run aurora.cluster.devtools.
+          Nothing has been changed. Reading job files requires a devtools machine, but the devtools group is empty. Add a host to the group and run
+          aurora.cluster.devtools.
       when: groups['devtools'] | default([]) | length == 0
       run_once: true
 
@@ -31,10 +32,10 @@
       | select('defined') | first | default(groups | aurora.cluster.cluster_name(hostvars))) }}"
   tasks:
     # Any machine with the clients will do; one that is dead is left out of what follows.
-    - name: Find a machine that answers
+    - name: Find a reachable machine
       ansible.builtin.ping:
 
-    - name: Compare the job files with the cluster, and change what differs
+    - name: Compare the job files with the cluster and apply the differences
       aurora.cluster.aurora_jobs:
         src: "{{ jobs_from if jobs_from is sequence and jobs_from is not string else jobs_from.split(',') }}"
         cluster: "{{ __cluster }}"
@@ -52,7 +53,7 @@
 
     - name: Fail if the jobs differ from the files
       ansible.builtin.fail:
-        msg: A run of aurora.cluster.jobs would change something; see the plan above (jobs_detailed_exitcode).
+        msg: aurora.cluster.jobs has pending changes; see the plan above. Failing because jobs_detailed_exitcode is set.
       when:
         - ansible_check_mode
         - jobs_detailed_exitcode | default(false) | bool

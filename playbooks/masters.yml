@@ -1,5 +1,5 @@
 ---
-- name: Report the new name
+- name: Report the playbook's new name
   ansible.builtin.import_playbook: _former.yml
   vars:
     former: masters

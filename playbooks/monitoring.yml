@@ -1,17 +1,17 @@
 ---
 # Prometheus for every daemon and machine of the cluster, with alerts and graphs: on the machine in the group cluster_monitoring, or else on the first
 # one in devtools. aurora.cluster.site keeps it up to date from then on.
-- name: Choose the machine that monitors the cluster
+- name: Choose the monitoring machine
   hosts: "{{ 'localhost,all' | aurora.cluster._with_whole_values }}"
   gather_facts: false
   strategy: ansible.builtin.linear # another one does not add hosts
   any_errors_fatal: true
   tasks:
-    - name: Refuse an inventory without a machine for it
+    - name: Fail if no machine is available for monitoring
       ansible.builtin.fail:
         msg: >-
-          Nothing has been changed. No machine can monitor the cluster: the groups cluster_monitoring and devtools are empty. Put a machine into the group
-          cluster_monitoring, a child of aurora_cluster.
+          Nothing has been changed. No machine is available for monitoring: the cluster_monitoring and devtools groups are both empty. Add a host to
+          cluster_monitoring (a child group of aurora_cluster).
       when: __machines | length == 0
       run_once: true
 
@@ -27,7 +27,7 @@
 - name: Check the inventory and the machines
   ansible.builtin.import_playbook: preflight.yml
 
-- name: Gather facts about the monitoring
+- name: Gather facts about the monitoring services
   ansible.builtin.import_playbook: _look.yml
   vars:
     components: [cluster_monitoring]
@@ -35,12 +35,12 @@
 - name: Write the hosts files
   ansible.builtin.import_playbook: hosts.yml
 
-- name: Deploy the monitoring
+- name: Deploy monitoring
   ansible.builtin.import_playbook: _monitoring.yml
   vars:
     machines: "{{ groups['aurora_cluster'] }}"
 
-- name: End the run
+- name: Finish the run
   ansible.builtin.import_playbook: verify.yml
   vars:
     components: [cluster_monitoring]

@@ -1,6 +1,6 @@
 ---
 # Makes the packages of Mesos and Aurora whose sources are in the collection, on this computer and without root; docs/own-machines.md.
-- name: Make the packages of Mesos and Aurora
+- name: Build the Mesos and Aurora packages
   hosts: "{{ 'localhost' | aurora.cluster._with_whole_values }}"
   connection: local
   gather_facts: false
@@ -15,7 +15,7 @@
     __clusterd: "{{ groups['aurora_cluster'] | default([], true) | map('extract', hostvars)
       | selectattr('aurora_cluster_mesos_distribution', 'defined') | selectattr('aurora_cluster_mesos_distribution', 'equalto', 'clusterd') | length > 0 }}"
   tasks:
-    - name: Make the packages
+    - name: Build the packages
       ansible.builtin.command:
         argv: "{{ [ansible_playbook_python, playbook_dir ~ '/../embedded/' ~ item ~ '/build.py', __directory,
           '--downloads=' ~ (lookup('ansible.builtin.env', 'XDG_CACHE_HOME') | default('~/.cache', true) | expanduser) ~ '/aurora-cluster']
@@ -27,12 +27,12 @@
       changed_when: __packages.rc == 0 and __packages.stdout | length > 0 and ' is current' not in __packages.stdout
       failed_when: false # the next task reports the error without the build's other output
 
-    - name: Fail if a package could not be made
+    - name: Fail if a package could not be built
       ansible.builtin.fail:
-        msg: "The packages were not made in {{ __directory }}: {{ __packages.results[-1].stderr | regex_replace('^build.py: ', '') }}"
+        msg: "Failed to build the packages in {{ __directory }}: {{ __packages.results[-1].stderr | regex_replace('^build.py: ', '') }}"
       when: __packages.results[-1].rc | default(0) != 0
 
-    - name: Report where the packages are
+    - name: Show the package directory
       ansible.builtin.debug:
         msg: "The packages are in {{ __directory }}.{{ '' if __named
           else ' In the inventory, set this for all hosts: aurora_cluster_packages: {directory: ' ~ __directory ~ '}' }}"

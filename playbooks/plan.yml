@@ -8,7 +8,7 @@
   vars:
     changes: false
 
-- name: Report pending changes by the exit code
+- name: Report pending changes through the exit code
   hosts: localhost,all
   gather_facts: false
   any_errors_fatal: true
@@ -16,7 +16,7 @@
   tasks:
     - name: Fail if a run would change something
       ansible.builtin.fail:
-        msg: A run of aurora.cluster.site would change something; see the plan above (plan_detailed_exitcode).
+        msg: aurora.cluster.site has pending changes; see the plan above. Failing because plan_detailed_exitcode is set.
       run_once: true
       when:
         - plan_detailed_exitcode | default(false) | bool

@@ -1,8 +1,8 @@
 ---
-- name: Refuse --limit
+- name: Check that --limit is not used
   ansible.builtin.import_playbook: _unlimited.yml
   vars:
-    why: All machines of the inventory are created together.
+    why: All machines in the inventory are created together.
 
 - name: Create the machines
   hosts: localhost
@@ -11,18 +11,18 @@
   vars:
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
   tasks:
-    - name: Require a provider
+    - name: Check that a provider is set
       ansible.builtin.import_tasks: tasks/provider.yml
 
     - name: Create the machines with the inventory's provider
       ansible.builtin.include_role:
         name: aurora.cluster.instances_{{ aurora_cluster_provider }}
 
-- name: Wait for machines in a cloud to boot
+- name: Wait for cloud machines to boot
   hosts: aurora_cluster
   gather_facts: false
   tasks:
-    - name: Wait until the machine answers
+    - name: Wait until the machine is reachable
       ansible.builtin.wait_for_connection:
         timeout: 300
       when: aurora_cluster_provider != 'local'

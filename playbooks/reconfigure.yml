@@ -1,7 +1,7 @@
 ---
 # Deploys what Mesos does not let an agent change: attributes, resources, name, port, work directory. Each such agent is drained and becomes a
 # new one, a canary first, then batches (mesos_slave_serial).
-- name: Refuse an inventory without masters
+- name: Check that the inventory has Mesos masters
   ansible.builtin.import_playbook: _masters.yml
 
 - name: Check the inventory and the machines

@@ -1,6 +1,6 @@
 ---
 # Takes agents out of the cluster for good: -e machines=agent3,agent4.
-- name: Refuse an inventory without masters
+- name: Check that the inventory has Mesos masters
   ansible.builtin.import_playbook: _masters.yml
 
 - name: Gather facts about the Mesos masters
@@ -10,27 +10,27 @@
     changes: true
     planned: false
 
-- name: Drain the Mesos agents that leave
+- name: Drain the Mesos agents being removed
   hosts: "{{ hostvars | default({}) | aurora.cluster._lock_hosts(groups, '__aurora_cluster_plan') }}"
   gather_facts: false
   strategy: ansible.builtin.linear
   any_errors_fatal: true
   become: true
   tasks:
-    - name: Read the machines to change
+    - name: Read the list of target machines
       ansible.builtin.import_tasks: tasks/machines.yml
 
-    - name: Refuse machines that cannot be reached
+    - name: Check that the machines are in the inventory
       ansible.builtin.include_tasks: tasks/refuse.yml
       vars:
         __missing: "{{ __aurora_cluster_machines | difference(groups['all']) }}"
         refusals:
           - >-
-            {{ __missing | join(', ') }}: not in the inventory, so this run cannot stop the Mesos agent there. Put the machine back into the inventory,
-            run this again, and take it out afterwards.
+            {{ __missing | join(', ') }}: not in the inventory, so this run cannot stop the Mesos agent there. Add the machine back to the inventory, run this
+            playbook again, and only then remove it.
       when: __missing | length > 0
 
-    - name: Drain the agents, and wait until no task is left
+    - name: Drain the agents and wait until no tasks remain
       ansible.builtin.include_role:
         name: aurora.cluster.mesos_slave
         tasks_from: drain
@@ -49,15 +49,15 @@
         name: aurora.cluster.mesos_slave
         tasks_from: absent
 
-    - name: Record that the machine leaves
+    - name: Record that the machine is leaving the cluster
       ansible.builtin.set_fact:
         __aurora_cluster_left: true
       when: group_names | intersect('all' | aurora.cluster._components) == ['mesos_slave']
 
-- name: Remove the names of leaving machines from the hosts files
+- name: Remove departing machines from the hosts files
   ansible.builtin.import_playbook: hosts.yml
   vars:
     hosts_leaving: "{{ hostvars.values() | selectattr('__aurora_cluster_left', 'defined') | map(attribute='inventory_hostname') }}"
 
-- name: End the run
+- name: Finish the run
   ansible.builtin.import_playbook: _unlock.yml

@@ -5,7 +5,7 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Read the components to change
+    - name: Read the list of components
       ansible.builtin.import_tasks: tasks/choose.yml
       vars:
         choice: restart_components
@@ -20,7 +20,7 @@
     components: "{{ __aurora_cluster_chosen }}"
     restart: true
 
-- name: Restart one component after another
+- name: Restart the components in order
   ansible.builtin.import_playbook: _in_order.yml
   vars:
     step: restart

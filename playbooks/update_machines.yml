@@ -1,11 +1,11 @@
 ---
 # Installs Debian's updates and reboots machines that need it: those with only an agent first, drained, then those with members of ensembles, one at a
 # time. plugins/plugin_utils/_plan/machines.py decides. A run can be interrupted: the next one continues with what the machines note of it.
-- name: Refuse --limit
+- name: Check that --limit is not used
   ansible.builtin.import_playbook: _whole.yml
   vars:
     why: >-
-      The order of the machines depends on all of them. To update some machines only, name them, as in -e update_machines_only=agent1,agent2.
+      The update order depends on the whole cluster. To update only some machines, list them, for example -e update_machines_only=agent1,agent2.
 
 - name: Check the inventory and the machines
   ansible.builtin.import_playbook: preflight.yml
@@ -35,12 +35,12 @@
         choice: update_machines_only
         choices: "{{ groups['aurora_cluster'] }}"
 
-    - name: Work out until when machines are begun
+    - name: Compute the deadline for starting updates
       ansible.builtin.set_fact:
         __aurora_cluster_deadline: "{{ update_machines_until | default('', true) | string | aurora.cluster._deadline(now().isoformat()) }}"
       run_once: true
 
-    - name: Look for updates
+    - name: Check for updates
       aurora.cluster.machine_updates:
         refresh: true
         only_security: "{{ __only_security }}"
@@ -71,14 +71,14 @@
         refusals: "{{ __aurora_cluster_updates.refusals }}"
       when: refusals | length > 0
 
-    - name: End here if nothing is to be changed
+    - name: Stop here if there is nothing to change
       ansible.builtin.meta: end_play
       when: ansible_check_mode or not __aurora_cluster_updates.to_do
 
     - name: Lock the cluster
       ansible.builtin.include_tasks: tasks/lock.yml
 
-    - name: Record which tasks do not run
+    - name: Record which tasks are not running
       aurora.cluster.aurora_reconciliation: &tasks
         schedulers: "{{ groups['aurora_scheduler'] | aurora.cluster.members(hostvars, 'aurora_scheduler') }}"
         masters: "{{ groups['mesos_master'] | aurora.cluster.members(hostvars, 'mesos_master') }}"
@@ -87,7 +87,7 @@
       run_once: true
       when: groups['aurora_scheduler'] | default([]) | length > 0 and groups['mesos_master'] | default([]) | length > 0
 
-- name: Update a canary, then batches of machines without members of ensembles
+- name: Update a canary, then batches of machines that host no ensemble members
   hosts: "{{ hostvars | default({}) | aurora.cluster._machine_turns('agents') }}"
   gather_facts: false
   strategy: ansible.builtin.linear
@@ -96,11 +96,11 @@
   become: true
   vars: *options
   tasks: &turn
-    - name: Begin no machine after the time that was set
+    - name: Stop if the deadline has passed
       ansible.builtin.meta: end_play
       when: ansible_check_mode or (__aurora_cluster_deadline | length > 0 and now().isoformat() > __aurora_cluster_deadline)
 
-    - name: Update the machine, or report what remains
+    - name: Update the machine, and report any failure
       ansible.builtin.include_tasks: tasks/update.yml
 
 - name: Update the other machines, one at a time

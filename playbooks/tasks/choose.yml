@@ -8,11 +8,11 @@
     __given: "{{ lookup('ansible.builtin.vars', choice, default=usual | default(choices)) }}"
   run_once: true
 
-- name: Refuse other names in {{ choice }}
+- name: Validate {{ choice }}
   ansible.builtin.fail:
     msg: >-
-      Nothing has been changed. {{ choice }} names {{ __unknown | join(', ') or 'nothing' }}. Set it to one or more of {{ choices | join(', ') }},
-      separated by commas.
+      Nothing has been changed. {{ choice }} {{ 'has invalid entries (' ~ __unknown | join(', ') ~ ')' if __unknown else 'is empty' }}. Set it to one or more of
+      {{ choices | join(', ') }}, separated by commas.
   vars:
     __unknown: "{{ __aurora_cluster_chosen | difference(choices) }}"
   when: __aurora_cluster_chosen | length == 0 or __unknown | length > 0

@@ -8,7 +8,7 @@
   failed_when: __before.problems | length > 0
   run_once: true
 
-- name: Find agents with a file system of their own
+- name: Find agents with a dedicated file system
   ansible.builtin.command:
     argv: [findmnt, --noheadings, --output=FSROOT, --mountpoint, "{{ hostvars | aurora.cluster.setting(groups, 'mesos_slave_work_dir', inventory_hostname) }}"]
   register: __aurora_cluster_findmnt
@@ -17,7 +17,7 @@
   check_mode: false
   when: __failure == 'disk' and 'mesos_slave' in group_names
 
-- name: Choose the machine that fails
+- name: Choose the target machine
   ansible.builtin.set_fact:
     __aurora_cluster_drill: "{{ __failure | aurora.cluster.drill(__before, groups, hostvars) }}"
   run_once: true
@@ -33,28 +33,28 @@
   run_once: true
   when: __aurora_cluster_drill.hosts | length == 0
 
-- name: Cause the failure and watch the cluster
+- name: Inject the failure and watch the cluster
   when: __aurora_cluster_drill.hosts | length > 0 and not ansible_check_mode
   block:
-    - name: Install the tools to isolate a machine
+    - name: Install the tools needed to isolate a machine
       ansible.builtin.apt:
         name: nftables
         install_recommends: false
         lock_timeout: 120
       when: __failure == 'cut-off' and inventory_hostname in __aurora_cluster_drill.hosts
 
-    - name: Record the time
+    - name: Record the start time
       ansible.builtin.set_fact:
         __aurora_cluster_began: "{{ now().timestamp() }}"
       run_once: true
 
-    - name: Cause the failure
+    - name: Inject the failure
       ansible.builtin.command:
         argv: "{{ __aurora_cluster_drill.command }}"
       changed_when: true
       when: inventory_hostname in __aurora_cluster_drill.hosts and __failure != 'reboot'
 
-    - name: Reboot, and lock the cluster again
+    - name: Reboot and reacquire the cluster lock
       when: __failure == 'reboot'
       block:
         - name: Reboot
@@ -73,7 +73,7 @@
       run_once: true
       when: __aurora_cluster_drill.led
 
-    - name: Record the time again
+    - name: Record the elapsed time
       ansible.builtin.set_fact:
         __aurora_cluster_led: "{{ now().timestamp() - __aurora_cluster_began | float }}"
       run_once: true

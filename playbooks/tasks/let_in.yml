@@ -1,6 +1,6 @@
 ---
 # Adds the addresses of `newcomers` to the rules that a machine has. The next run that configures its firewall writes them in their usual order.
-- name: Let machines through the firewall
+- name: Allow the new machines through the firewall
   ansible.builtin.command:
     argv: "{{ ['sh', '-euc', __script, 'sh'] + __addresses }}"
   vars:

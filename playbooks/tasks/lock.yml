@@ -1,7 +1,7 @@
 ---
 # Keeps other runs from changing the cluster until this one ends (unlock.yml). The cluster's first machine decides, whatever --limit leaves out:
 # between two runs that begin at the same moment, and between two of other machines each. The others are told too, for the day when the first is dead.
-- name: Take the lock on the cluster
+- name: Acquire the cluster lock
   aurora.cluster.cluster_lock:
     state: held
     take_over: "{{ aurora_cluster_take_over | default(false) }}"
@@ -11,7 +11,7 @@
   ignore_unreachable: true
   any_errors_fatal: false
 
-- name: Take the lock on every machine
+- name: Acquire the lock on every machine
   aurora.cluster.cluster_lock:
     state: held
     take_over: "{{ aurora_cluster_take_over | default(false) }}"

@@ -1,10 +1,10 @@
 ---
 # Reads `machines`, a list or names with commas between them, of agents that the inventory has or that the leading master knows.
-- name: Read the machines to change
+- name: Read the list of target machines
   ansible.builtin.set_fact:
     __aurora_cluster_machines: "{{ machines | default([]) if machines | default([]) is not string else machines | split(',') | map('trim') | select | list }}"
 
-- name: Require the name of an agent
+- name: Validate the agent names
   ansible.builtin.include_tasks: refuse.yml
   vars:
     # Under --limit not every master was looked at.
@@ -14,6 +14,6 @@
     __unknown: "{{ __aurora_cluster_machines | difference(__agents) }}"
     refusals:
       - >-
-        {{ 'No machine was named.' if __unknown | length == 0 else __unknown | join(', ') ~ ': no such agent.' }} Name the machines, as in
-        -e machines={{ __agents | first | default('agent1') }}. The agents are: {{ __agents | join(', ') }}.
+        {{ 'No machines were specified.' if __unknown | length == 0 else __unknown | join(', ') ~ ': no such agent.' }} Specify the machines, for example
+        -e machines={{ __agents | first | default('agent1') }}. Known agents: {{ __agents | join(', ') }}.
   when: __aurora_cluster_machines | length == 0 or __unknown | length > 0

@@ -2,7 +2,7 @@
 - name: Unlock the cluster
   ansible.builtin.import_tasks: unlock.yml
 
-- name: Fail with the reasons
+- name: Report why the run cannot continue
   ansible.builtin.fail:
     msg: |-
       Nothing has been changed. This run cannot continue:

@@ -34,7 +34,7 @@
       failed_when: __marked.status | default(0) != 200
       changed_when: true
 
-    - name: Have the master read its registry again
+    - name: Restart the master to reload its registry
       ansible.builtin.include_role:
         name: aurora.cluster.mesos_master
         tasks_from: restart

@@ -1,6 +1,6 @@
 ---
 # Waits until the jobs' tasks run, and says what is there again, with `saved`: what the backup says of itself.
-- name: Wait until Aurora has replaced lost tasks and all run
+- name: Wait until Aurora has replaced lost tasks and all tasks are running
   aurora.cluster.aurora_reconciliation:
     schedulers: "{{ groups['aurora_scheduler'] | aurora.cluster.members(hostvars, 'aurora_scheduler') }}"
     masters: "{{ groups['mesos_master'] | aurora.cluster.members(hostvars, 'mesos_master') }}"
@@ -9,7 +9,7 @@
   run_once: true
   when: groups['aurora_scheduler'] | default([]) | length > 0 and groups['mesos_master'] | default([]) | length > 0
 
-- name: Count ZooKeeper's nodes and find the leading scheduler
+- name: Count the znodes and find the leading scheduler
   aurora.cluster.cluster_state:
     members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
   register: __there
@@ -33,11 +33,11 @@
       __tasks) }}"
   run_once: true
 
-- name: Fail if no task runs
+- name: Fail if no tasks are running
   ansible.builtin.fail:
     msg: >-
-      The backup was restored, but after {{ __tasks.waited | int }} s none of the cluster's {{ __tasks.tasks }} tasks is running. See the reasons in
-      the report above. Check that the agents are registered and have room (aurora.cluster.status). Aurora starts the tasks as soon as it can. You need
-      not run this again.
+      The backup was restored, but after {{ __tasks.waited | int }} s none of the cluster's {{ __tasks.tasks }} tasks is running. See the report above for the
+      reasons. Check that the agents are registered and have free capacity (aurora.cluster.status). Aurora will start the tasks as soon as it can; you do not
+      need to run the restore again.
   run_once: true
   when: __tasks.tasks | default(0) > 0 and __tasks.waiting | length == __tasks.tasks

@@ -1,6 +1,6 @@
 ---
 # Stops the machine's daemons, those first that need others, except `stay`. Tasks run on, and so does the observer, which holds nothing.
-- name: "Stop the daemons: {{ inventory_hostname }}"
+- name: "Stop the daemons on {{ inventory_hostname }}"
   ansible.builtin.systemd_service:
     name: "{{ item }}.service"
     state: stopped

@@ -1,6 +1,6 @@
 ---
 # The turn of one machine, or of a batch of agents, in update_machines.yml. After one that failed no machine has a turn any more.
-- name: Update the machine, or report what remains
+- name: Update the machine, and report any failure
   vars:
     __rows: "{{ __aurora_cluster_updates.rows }}"
     __row: "{{ __rows[inventory_hostname] }}"
@@ -9,14 +9,14 @@
       versions: "{{ __versions }}"
       release: "{{ __release }}"
   block:
-    - name: Require a healthy majority of the others
+    - name: Check that a majority of the other members is healthy
       ansible.builtin.include_role:
         name: aurora.cluster._common
         tasks_from: quorum
       loop: "{{ __row.needs }}"
       loop_control: {loop_var: _common_component}
 
-    - name: "Download the updates: {{ inventory_hostname }}"
+    - name: "Download the updates on {{ inventory_hostname }}"
       aurora.cluster.machine_updates:
         state: begun
         <<: *asked
@@ -37,7 +37,7 @@
         __leaving: "{{ ansible_play_batch | map('extract', __rows) | selectattr('drain') | selectattr('reboot') | map(attribute='host') }}"
       when: __leaving | length > 0
 
-    - name: "Install the updates: {{ inventory_hostname }}"
+    - name: "Install the updates on {{ inventory_hostname }}"
       aurora.cluster.machine_updates:
         state: installed
         <<: *asked
@@ -51,11 +51,11 @@
         <<: *asked
       register: __aurora_cluster_waiting
 
-    - name: Record whether the machine reboots
+    - name: Record whether the machine will reboot
       ansible.builtin.set_fact:
         __aurora_cluster_next_step: "{{ __row | aurora.cluster._machine_step(__aurora_cluster_waiting, update_machines_reboot | default('needed')) }}"
 
-    - name: Drain the agents whose machines have to reboot after all
+    - name: Drain the agents whose machines now need a reboot
       ansible.builtin.include_role:
         name: aurora.cluster.mesos_slave
         tasks_from: drain
@@ -69,7 +69,7 @@
     - name: Reboot, and check the machine's daemons
       when: __aurora_cluster_next_step.reboot
       block:
-        - name: "Reboot: {{ inventory_hostname }}"
+        - name: "Reboot {{ inventory_hostname }}"
           ansible.builtin.reboot:
             reboot_timeout: "{{ update_machines_reboot_timeout | default(600) }}"
 
@@ -78,7 +78,7 @@
             state: held
           when: __aurora_cluster_lock is defined
 
-        - name: Start the component if it does not run
+        - name: Start the component if it is not running
           ansible.builtin.include_role:
             name: aurora.cluster.{{ __component }}
             tasks_from: "{{ __entry }}"
@@ -97,7 +97,7 @@
       loop: "{{ __aurora_cluster_next_step.restart }}"
       loop_control: {loop_var: __component}
 
-    - name: Let the agents take tasks again
+    - name: Return the agents to service
       ansible.builtin.include_role:
         name: aurora.cluster.mesos_slave
         tasks_from: undrain
@@ -106,7 +106,7 @@
         __back: "{{ ansible_play_batch | map('extract', __rows) | selectattr('drain') | map(attribute='host') }}"
       when: __back | length > 0
 
-    - name: Wait until all tasks run again
+    - name: Wait until all tasks are running again
       aurora.cluster.aurora_reconciliation:
         schedulers: "{{ groups['aurora_scheduler'] | aurora.cluster.members(hostvars, 'aurora_scheduler') }}"
         masters: "{{ groups['mesos_master'] | aurora.cluster.members(hostvars, 'mesos_master') }}"
@@ -125,8 +125,8 @@
         seconds: "{{ aurora_cluster_pause_between_members }}"
       when: aurora_cluster_pause_between_members | default(0) | int > 0
   rescue:
-    - name: Fail with the way to continue
+    - name: Report the failure and how to resume
       ansible.builtin.fail:
         msg: >-
-          {{ inventory_hostname }}: the update did not finish; see the error above. No further machine was begun. If the machine does not answer, look at
-          its console. Fix the error, and run the same command again: it continues with this machine, and its agent takes tasks again.
+          {{ inventory_hostname }}: the update did not finish; see the error above. No further machines were updated. If the machine is unreachable, check its
+          console. Fix the error and run the same command again: it will resume with this machine and return its agent to service.
