@@ -30,11 +30,11 @@
       changed_when: true
       when: ansible_check_mode and not _common_unpacked.results[0].stat.exists
 
-    - name: Refuse a directory that this collection did not unpack
+    - name: Fail if the directory was not created by this collection
       ansible.builtin.fail:
         msg: >-
-          {{ _common_archive_directory }} exists already, and this collection did not create it. Set {{ _common_component }}_archive_directory to
-          another directory, or move this one away
+          {{ _common_archive_directory }} already exists and was not created by this collection. Move it aside, or set {{ _common_component }}_archive_directory
+          to a different path
       when:
         - _common_unpacked.results[1].stat.isdir | default(false)
         - not _common_unpacked.results[2].stat.exists
@@ -51,10 +51,10 @@
         - not ansible_check_mode
         - not _common_fetch_only or not _common_unpacked.results[1].stat.exists
   rescue:
-    - name: "Fail with the cause and the remedy: {{ _common_archive_url | basename }}"
+    - name: "Report the installation failure: {{ _common_archive_url | basename }}"
       ansible.builtin.fail:
         msg: >-
-          {{ inventory_hostname }}: {{ _common_component }} could not unpack {{ _common_archive_url | regex_replace('://[^/@]*@', '://') }}
+          {{ inventory_hostname }}: {{ _common_component }}: failed to unpack {{ _common_archive_url | regex_replace('://[^/@]*@', '://') }}
           ({{ _common_component }}_archive_url, {{ _common_component }}_archive_checksum) to {{ _common_archive_directory }}:
           {{ ansible_failed_result.msg | default(ansible_failed_result) }}.
-          Set {{ _common_component }}_archive_url to where the archive is, and the checksum to its own.
+          Check that {{ _common_component }}_archive_url points to the archive and that the checksum matches.

@@ -1,6 +1,6 @@
 ---
 # One file, a URL or a path on the controller, into the machine's download directory, if its checksum is the wanted one.
-- name: Create the directory for downloads
+- name: Create the download directory
   ansible.builtin.file:
     path: "{{ _common_download_directory }}"
     state: directory
@@ -19,13 +19,13 @@
 - name: "Copy from the controller: {{ _common_fetched }}"
   when: "'://' not in _common_fetched"
   block:
-    - name: "Copy on the machine: {{ _common_fetched }}"
+    - name: "Copy to the machine: {{ _common_fetched }}"
       ansible.builtin.copy:
         src: "{{ _common_fetched }}"
         dest: "{{ _common_download_directory }}/{{ _common_fetched | basename }}"
         mode: "0644"
 
-    - name: "Read the checksum: {{ _common_fetched }}"
+    - name: "Compute the checksum: {{ _common_fetched }}"
       ansible.builtin.stat:
         path: "{{ _common_download_directory }}/{{ _common_fetched | basename }}"
         checksum_algorithm: "{{ _common_checksum | split(':') | first }}"
@@ -33,5 +33,5 @@
 
     - name: Verify the checksum
       ansible.builtin.fail:
-        msg: The checksum of {{ _common_fetched }} is {{ _common_copied.stat.checksum }}, not {{ _common_checksum }}
+        msg: Checksum mismatch for {{ _common_fetched }} (expected {{ _common_checksum }}, got {{ _common_copied.stat.checksum }})
       when: _common_copied.stat.checksum != _common_checksum | split(':') | last | lower

@@ -1,5 +1,5 @@
 ---
-- name: "Configure the source of the package: {{ _common_package_name }}"
+- name: "Configure the package source: {{ _common_package_name }}"
   environment: "{{ _common_proxy }}"
   block:
     - name: "Check whether the package is installed: {{ _common_package_name }}"
@@ -20,12 +20,12 @@
         # Named after its place: apt refuses a repository that two files describe with a key each.
         _common_name: "{{ _common_url | regex_replace('^.*://') | regex_replace('[^A-Za-z0-9]+', '-') }}"
       block:
-        - name: Install the tools for an apt repository
+        - name: Install the tools needed to add an apt repository
           aurora.cluster.deb_packages:
             packages: [python3-debian]
 
         # Everybody can read which repositories there are, and apt's messages.
-        - name: Write apt's login for the repository
+        - name: Write the apt credentials for the repository
           ansible.builtin.copy:
             content: |
               machine {{ _common_url }}
@@ -39,7 +39,7 @@
           when: _common_login.username is truthy
 
         # Its address had the login, and for apt that is the same repository with another key.
-        - name: Remove the repository's entry of an earlier release
+        - name: Remove the repository entry left by an earlier release
           ansible.builtin.deb822_repository:
             name: "{{ _common_package_source.url | regex_replace('^.*://') | regex_replace('[^A-Za-z0-9]+', '-') }}"
             state: absent
@@ -57,7 +57,7 @@
           register: _common_repository
 
     # apt resolves what it needs before it changes anything, which dpkg does not.
-    - name: Use one package file
+    - name: Use a single package file
       when:
         - _common_seen_packages.lacking | length > 0
         - _common_package_source.deb is defined
@@ -69,7 +69,7 @@
             _common_fetched: "{{ _common_package_source.deb }}"
             _common_checksum: "{{ _common_package_source.checksum }}"
 
-        - name: Create the directory for packages
+        - name: Create the package directory
           ansible.builtin.file:
             path: "{{ _common_package_directory }}"
             state: directory
@@ -82,11 +82,11 @@
             remote_src: true
             mode: "0644"
 
-        - name: Index the directory of packages as an apt source
+        - name: Index the package directory as an apt source
           aurora.cluster.deb_index:
             path: "{{ _common_package_directory }}"
             source: /etc/apt/sources.list.d/aurora-cluster.list
 
   rescue:
-    - name: "Fail with the cause and the remedy: {{ _common_package_name }}"
+    - name: "Report the installation failure: {{ _common_package_name }}"
       ansible.builtin.import_tasks: _package_failed.yml

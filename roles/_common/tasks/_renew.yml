@@ -1,10 +1,10 @@
 ---
 # The unit notes what it reads when it starts. So a run that was cut off between writing a setting and restarting is made good by
 # the next one, which a handler could not do.
-- name: "Check whether the running settings are current: {{ _common_about.title }}"
+- name: "Check for outdated settings in {{ _common_about.title }}"
   ansible.builtin.import_tasks: look.yml
 
-- name: "Restart: {{ _common_about.title }}"
+- name: "Restart {{ _common_about.title }}"
   ansible.builtin.systemd_service:
     name: "{{ item.key }}"
     state: restarted

@@ -1,5 +1,5 @@
 ---
-- name: "Stop and disable: {{ _common_about.title }}"
+- name: "Stop and disable {{ _common_about.title }}"
   ansible.builtin.systemd_service:
     name: "{{ item }}"
     state: stopped

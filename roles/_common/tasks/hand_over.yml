@@ -17,11 +17,11 @@
   vars:
     _common_saved_in: "{{ _common_place_for_state.path }}"
   block:
-    - name: "Save the state of the source: {{ _common_source }}"
+    - name: "Save the state on {{ _common_source }}"
       ansible.builtin.include_tasks: save.yml
       when: inventory_hostname == _common_source
 
-    - name: "Copy the state from: {{ _common_source }}"
+    - name: "Copy the state from {{ _common_source }}"
       ansible.builtin.include_tasks: take_over.yml
       when: inventory_hostname != _common_source and inventory_hostname in groups[_common_component]
   always:

@@ -1,7 +1,7 @@
 ---
 # A machine that has the wanted version is left alone after one question. With _common_fetch_only a machine that has another version only
 # gets what it will need: its daemons run on with what is there, and its turn installs.
-- name: "Install the archive, or configure the package's source: {{ _common_component }}"
+- name: "Install the archive, or configure the package source: {{ _common_component }}"
   ansible.builtin.include_tasks:
     file: "{{ (_common_install_method == 'archive') | ternary('_archive.yml', '_package_source.yml') }}"
   when: _common_install_method == 'archive'
@@ -22,5 +22,5 @@
         deployed: "{{ _common_deployed }}"
       environment: "{{ _common_proxy }}"
   rescue:
-    - name: "Fail with the cause and the remedy: {{ _common_package_name }}"
+    - name: "Report the installation failure: {{ _common_package_name }}"
       ansible.builtin.import_tasks: _package_failed.yml

@@ -1,22 +1,22 @@
 ---
-- name: "Gather facts: {{ _common_about.title }}"
+- name: "Gather facts about {{ _common_about.title }}"
   ansible.builtin.include_tasks: look.yml
   when: _common_fact not in ansible_facts # else a play has
 
-- name: "Stop and disable: {{ _common_about.title }}"
+- name: "Stop and disable {{ _common_about.title }}"
   ansible.builtin.import_tasks: _stop.yml
 
 # So that it does not count as a member with data when the machine joins again.
-- name: "Move the state aside: {{ _common_about.title }}"
+- name: "Move aside the state of {{ _common_about.title }}"
   ansible.builtin.include_tasks: _put_aside.yml
   loop: "{{ ansible_facts[_common_fact].directories }}"
   loop_control: {loop_var: _common_directory_with_state}
 
-- name: "Remove the units: {{ _common_about.title }}"
+- name: "Remove the units for {{ _common_about.title }}"
   ansible.builtin.import_tasks: _remove_units.yml
 
 # A unit of Mesos' package that other components need there is masked, as on any machine that is no member.
-- name: "Mask the packages' own units: {{ _common_about.title }}"
+- name: "Mask the packaged units for {{ _common_about.title }}"
   ansible.builtin.file:
     src: /dev/null
     path: /etc/systemd/system/{{ item }}
@@ -24,7 +24,7 @@
   loop: "{{ _common_unwanted_mesos_units | intersect(_common_about.daemons | map(attribute='unit')) }}"
 
 # Last, because they are what tells the next run that it has to go on here if this one is cut off.
-- name: "Remove the settings: {{ _common_about.title }}"
+- name: "Remove the settings for {{ _common_about.title }}"
   ansible.builtin.file:
     path: "{{ item }}"
     state: absent

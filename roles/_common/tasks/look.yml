@@ -1,5 +1,5 @@
 ---
-- name: "Gather facts: {{ _common_about.title }}"
+- name: "Gather facts about {{ _common_about.title }}"
   aurora.cluster.component_facts:
     role: "{{ _common_about.component }}"
     refuse: "{{ _common_refuse }}"

@@ -1,6 +1,6 @@
 ---
 # Aurora's client, as curl, takes its login from there. Other lines of the file are the user's own.
-- name: Write the login for the Aurora schedulers into root's ~/.netrc
+- name: Write the Aurora scheduler credentials to root's ~/.netrc
   ansible.builtin.blockinfile:
     path: ~/.netrc
     state: "{{ _common_login | ternary('present', 'absent') }}"

@@ -1,6 +1,6 @@
 ---
 # The next look into the directory makes what is missing there.
-- name: Remove the former passwords from the controller
+- name: Remove the old passwords from the controller
   ansible.builtin.file:
     path: "{{ _common_secrets_directory | expanduser | realpath }}/{{ item }}"
     state: absent

@@ -1,6 +1,6 @@
 ---
 # Right before a member is taken away or a new one joins. All members are asked, those outside --limit too.
-- name: "Require a healthy majority without this member: {{ inventory_hostname }}"
+- name: "Check that a majority is healthy without {{ inventory_hostname }}"
   aurora.cluster.component_health:
     daemon: "{{ _common_component }}"
     members: "{{ _common_others | aurora.cluster.members(hostvars, _common_component) }}"
@@ -8,8 +8,8 @@
     timeout: 30 # the member before this one may still be catching up
     expectation: >-
       {{ inventory_hostname }}: {{ _common_component }} was not changed, because {{ 'all' if _common_needs | length > 0 else groups[_common_component]
-      | aurora.cluster.quorum }} of {{ _common_others | join(', ') }} must be healthy before this member stops or joins. Fix the unhealthy members,
-      then run this again.
+      | aurora.cluster.quorum }} of the other members ({{ _common_others | join(', ') }}) must be healthy before this member can stop or join.
+      Fix the unhealthy members, then try again.
   vars:
     _common_others: "{{ _common_needs or groups[_common_component] | difference([inventory_hostname]) }}"
   when: _common_others | length > 0

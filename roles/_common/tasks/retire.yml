@@ -1,11 +1,11 @@
 ---
 # Programs, settings and what the daemon has written stay. Without its unit the machine is no member any more for the plan.
-- name: "Gather facts: {{ _common_about.title }}"
+- name: "Gather facts about {{ _common_about.title }}"
   ansible.builtin.include_tasks: look.yml
   when: _common_fact not in ansible_facts # else a play has
 
-- name: "Stop and disable: {{ _common_about.title }}"
+- name: "Stop and disable {{ _common_about.title }}"
   ansible.builtin.import_tasks: _stop.yml
 
-- name: "Remove the units: {{ _common_about.title }}"
+- name: "Remove the units for {{ _common_about.title }}"
   ansible.builtin.import_tasks: _remove_units.yml

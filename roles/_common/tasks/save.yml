@@ -20,7 +20,7 @@
             for directory in {{ _common_seen.directories | map('quote') | join(' ') }}; do
               timeout 5 tar --create --sparse --file="$packed/$index.tar" --directory="$directory" --exclude='./replaced-*' --exclude=./myid . || {
                 [ "$?" -ne 124 ] || # by timeout
-                  echo "$directory could not be copied within the 5 s for which $unit may stand still. Back it up by a snapshot of its disk." >&2
+                  echo "$directory could not be copied within 5 s, the longest that $unit may be paused. Back it up with a disk snapshot instead." >&2
                 exit 1
               }
               index=$((index + 1))
@@ -40,11 +40,11 @@
       loop: "{{ _common_seen.directories }}"
       loop_control: {index_var: index}
   rescue:
-    - name: "Fail with the reason: {{ _common_component }}"
+    - name: "Report the failure to save the state: {{ _common_component }}"
       ansible.builtin.fail:
         msg: >-
           {{ inventory_hostname }}: the state of {{ _common_component }} could not be
-          {{ 'written to ' ~ _common_saved_in ~ ' on this computer' if 'results' in ansible_failed_result else 'packed in /root on that machine' }}:
+          {{ 'written to ' ~ _common_saved_in ~ ' on the controller' if 'results' in ansible_failed_result else 'archived in /root on the machine' }}:
           {{ __failed.stderr | default('', true) or __failed.msg }}
       vars:
         __failed: "{{ ansible_failed_result.results | default([ansible_failed_result]) | selectattr('failed', 'defined') | selectattr('failed') | first }}"

@@ -1,12 +1,12 @@
 ---
 # Its programs stay: other components may run with them (playbooks/reset.yml removes them).
-- name: "Remove settings and units: {{ _common_about.title }}"
+- name: "Remove the settings and units for {{ _common_about.title }}"
   aurora.cluster.component_files:
     role: "{{ _common_about.component }}"
     state: absent
 
 # The directory itself may be a disk of its own.
-- name: "Delete the state: {{ _common_about.title }}"
+- name: "Delete the state of {{ _common_about.title }}"
   ansible.builtin.command:
     argv: [find, "{{ item }}", -xdev, -mindepth, "1", -delete]
     removes: "{{ item }}"

@@ -1,6 +1,6 @@
 ---
 # After the last component is off the machine. Packages that came because others need them, such as Java, stay.
-- name: Remove the packages of the components
+- name: Remove the component packages
   ansible.builtin.apt:
     # mesos-java stays when a cluster goes from clusterd back to Apache's Mesos.
     name: "{{ _common_installed | selectattr('version', 'defined') | map(attribute='name') | union(['mesos-java']) }}"
@@ -8,7 +8,7 @@
     purge: "{{ _common_with_data }}"
     lock_timeout: 120
 
-- name: Remove the unpacked archives of the components
+- name: Remove the unpacked component archives
   ansible.builtin.shell:
     cmd: |
       for place in {{ item | quote }}-*; do
@@ -18,7 +18,7 @@
     removes: "{{ item }}"
   loop: "{{ _common_installed | selectattr('directory', 'defined') | map(attribute='directory') | unique }}"
 
-- name: Remove what the components shared
+- name: Remove the shared files
   ansible.builtin.file:
     path: "{{ item }}"
     state: absent

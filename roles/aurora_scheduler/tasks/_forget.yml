@@ -1,7 +1,7 @@
 ---
 # Has the scheduler that is about to start begin without jobs, whatever it held when it ran here before. All schedulers stand still
 # (playbooks/replace_scheduler.yml).
-- name: Move the log of Aurora's own scheduler aside, and initialise a new one
+- name: Move the Java scheduler's log aside and initialise a new one
   when: __aurora_scheduler_kind == 'java'
   block:
     - name: Move the replicated log aside

@@ -1,6 +1,6 @@
 ---
 # Where schedulers have begun, a new one gets the directory only, and copies the log of the others.
-- name: Create the directory of the replicated log
+- name: Create the replicated log directory
   aurora.cluster.component_files:
     directories: "{{ {aurora_scheduler_log_file_path: {'owner': aurora_scheduler_user, 'group': aurora_scheduler_group, 'mode': '0750'}} }}"
     files: "{{ {} | aurora.cluster.packed }}"

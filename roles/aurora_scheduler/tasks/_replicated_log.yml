@@ -18,21 +18,21 @@
       | selectattr('component', 'equalto', 'aurora_scheduler') | selectattr('turn', 'equalto', 'still') | length > 0 }}"
     __aurora_scheduler_began: "{{ __aurora_scheduler_looks | rejectattr('settings', 'none') | length > 0 }}"
   block:
-    - name: Require an answer from every Aurora scheduler about its log
+    - name: Check that the log state of every Aurora scheduler is known
       ansible.builtin.fail:
         msg: >-
           {{ inventory_hostname }}: the scheduler has no replicated log in {{ aurora_scheduler_log_file_path }} (aurora_scheduler_log_file_path), and
-          this run could not check whether the other schedulers have one. Run it again without --limit, to include all of {{ groups['aurora_scheduler']
+          this run could not check whether the other schedulers have one. Run the playbook again without --limit to include all of {{ groups['aurora_scheduler']
           | join(', ') }}.
       when: __aurora_scheduler_looks | length < groups['aurora_scheduler'] | length
 
-    - name: Require a majority of the replicated logs
+    - name: Check that a quorum of schedulers has the replicated log
       ansible.builtin.fail:
         msg: >-
-          {{ inventory_hostname }}: the scheduler has no replicated log in {{ aurora_scheduler_log_file_path }} (aurora_scheduler_log_file_path). To
-          copy the log, {{ aurora_scheduler_log_quorum_size }} schedulers must have it (aurora_scheduler_log_quorum_size), but only {{
-          __aurora_scheduler_logs }} of {{ groups['aurora_scheduler'] | join(', ') }} have it. Start the lost schedulers again. If their logs are lost
-          for good, restore a backup (aurora.cluster.restore).
+          {{ inventory_hostname }}: the scheduler has no replicated log in {{ aurora_scheduler_log_file_path }} (aurora_scheduler_log_file_path). Copying the
+          log requires a quorum of {{ aurora_scheduler_log_quorum_size }} (aurora_scheduler_log_quorum_size), but the log exists on only
+          {{ __aurora_scheduler_logs }} of the schedulers ({{ groups['aurora_scheduler'] | join(', ') }}). Bring the missing schedulers back up. If their logs
+          are permanently lost, restore a backup (aurora.cluster.restore).
       when:
         - __aurora_scheduler_began
         - __aurora_scheduler_logs | int < aurora_scheduler_log_quorum_size | int

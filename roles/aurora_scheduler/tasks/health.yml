@@ -1,5 +1,5 @@
 ---
-- name: Wait until the Aurora scheduler knows the leader and has its log
+- name: Wait until the Aurora scheduler reports a leader and has recovered its log
   aurora.cluster.component_health:
     daemon: aurora_scheduler
     members: # a member that is restarted as it is listens where it did
@@ -9,7 +9,7 @@
     unit: aurora-scheduler.service
     timeout: "{{ aurora_scheduler_health_timeout }}"
     expectation: >-
-      {{ inventory_hostname }}: The Aurora scheduler should know a leader within {{ aurora_scheduler_health_timeout }} s
-      (aurora_scheduler_health_timeout). The leader must have registered with the leading Mesos master at {{ aurora_scheduler_mesos_master_address |
+      {{ inventory_hostname }}: expected the Aurora scheduler to report a leader within {{ aurora_scheduler_health_timeout }} s
+      (aurora_scheduler_health_timeout). The leader must be registered with the leading Mesos master at {{ aurora_scheduler_mesos_master_address |
       regex_replace('://[^/@]*@', '://') }}.
   when: not ansible_check_mode

@@ -1,5 +1,5 @@
 ---
-- name: Restart the Aurora scheduler without configuring it
+- name: Restart the Aurora scheduler without reconfiguring it
   ansible.builtin.import_tasks: service.yml
   vars:
     _common_restart: true

@@ -7,7 +7,7 @@
     _common_about: "{{ __aurora_scheduler_about }}"
 
 # The package stays, and may serve something else from now on.
-- name: Unmask nginx's own unit
+- name: Unmask nginx.service
   ansible.builtin.systemd_service:
     name: nginx.service
     masked: false

@@ -11,7 +11,7 @@ argument_specs:
         type: path
         required: true
       build_machine:
-        description: The machine that builds, V(localhost) or one of the inventory. Set it for all hosts, because the playbook reads the value of localhost.
+        description: The build machine, either V(localhost) or an inventory host. Set it for all hosts, because the playbook reads the value of localhost.
         type: str
         default: localhost
       build_command:
@@ -19,7 +19,7 @@ argument_specs:
         type: str
         default: ./gradlew distTar
       build_archives:
-        description: The archives to keep. Each is a pattern below the checkout, or a whole path, that exactly one file matches.
+        description: The archives to keep. Each is a pattern, relative to the checkout or absolute, that must match exactly one file.
         type: dict
         default:
           aurora-scheduler: dist/distributions/aurora-scheduler-*.tar

@@ -1,18 +1,19 @@
 ---
-- name: Require a directory for archives
+- name: Check that the archive directory is set
   ansible.builtin.fail:
     msg: >-
-      Nothing has been built. aurora_cluster_builds is not set. In the inventory's group all, set it to the directory on this computer for the
-      archives, such as a directory beside the inventory.
+      Nothing has been built. aurora_cluster_builds is not set. In the inventory group "all", set it to the directory on the controller where the archives
+      should be stored, for example next to the inventory.
   when: aurora_cluster_builds | default('') | length == 0
 
-- name: Require text for the command
+- name: Check that the build command is a string
   ansible.builtin.fail:
     msg: >-
-      Nothing has been built. build_command is {{ build_command | string | lower }}, which Ansible reads as a boolean: put it in quotes, as "true".
+      Nothing has been built. build_command must be a string, but Ansible parsed it as a boolean ({{ build_command | string | lower }}). Put it in quotes, for
+      example "true".
   when: build_command is boolean
 
-- name: Announce the build
+- name: Show the build command
   ansible.builtin.debug:
     msg: "{{ inventory_hostname }}: would run `{{ build_command }}` in {{ build_checkout }}"
   changed_when: true
@@ -31,7 +32,7 @@
     - name: Fail if the build failed
       ansible.builtin.fail:
         msg: |-
-          {{ inventory_hostname }}: `{{ build_command }}` (build_command) failed in {{ build_checkout }} (build_checkout). Nothing was kept. It ended with:
+          {{ inventory_hostname }}: `{{ build_command }}` (build_command) failed in {{ build_checkout }} (build_checkout). No archives were saved. Last output:
           {{ (__build_run.stdout_lines | default([]) + __build_run.stderr_lines | default([]))[-20:] | join('\n') | default(__build_run.msg, true) }}
 
 - name: Fetch the built archives
@@ -47,13 +48,13 @@
       loop_control: {label: "{{ item.value }}"}
       register: __build_found
 
-    - name: Require one archive for each pattern
+    - name: Check that each pattern matches exactly one archive
       ansible.builtin.fail:
         msg: |-
-          {{ inventory_hostname }}: no archive was kept from {{ build_checkout }}, because each pattern must match exactly one file:
+          {{ inventory_hostname }}: no archives were saved from {{ build_checkout }}, because each pattern must match exactly one file:
           {% for found in __build_unclear %}
-          - build_archives.{{ found.item.key }} is {{ found.item.value }}, which {{ 'matches nothing: correct it, or build_command' if found.matched == 0
-            else 'matches ' ~ found.files | map(attribute='path') | map('basename') | sort | join(' and ') ~ ': remove the old one, or name one' }}
+          - build_archives.{{ found.item.key }} ({{ found.item.value }}) {{ 'matches no files: check the pattern and build_command' if found.matched == 0
+            else 'matches ' ~ found.files | map(attribute='path') | map('basename') | sort | join(' and ') ~ ': remove old archives or narrow the pattern' }}
           {% endfor %}
       when: __build_unclear | length > 0
 
@@ -65,10 +66,10 @@
       loop: "{{ __build_found.results }}"
       loop_control: {label: "{{ item.files[0].path }}"}
 
-    - name: Verify that the archives hold the programs
+    - name: Verify that the archives contain the expected programs
       ansible.builtin.fail:
         msg: |-
-          {{ inventory_hostname }}: these archives of {{ build_checkout }} do not have the layout that the roles need, so the roles keep using the
+          {{ inventory_hostname }}: these archives from {{ build_checkout }} do not have the expected layout, so the roles will keep using the
           earlier archives: {% for problem in __build_problems %}
           - {{ problem }}
           {% endfor %}

@@ -10,11 +10,11 @@ argument_specs:
         choices: [package, none]
         default: package
       cluster_monitoring_package_name:
-        description: The package of Prometheus.
+        description: The Prometheus package.
         type: str
         default: prometheus
       cluster_monitoring_package_version:
-        description: Its version. An asterisk stands for any characters.
+        description: The package version. An asterisk matches any characters.
         type: str
         default: "*"
       cluster_monitoring_package_dependencies:
@@ -23,7 +23,7 @@ argument_specs:
         elements: str
         default: [prometheus-alertmanager, prometheus-node-exporter, python3-prometheus-client]
       cluster_monitoring_package_source:
-        description: Where the packages come from. Empty for the machine's own apt sources.
+        description: Where the packages come from. If empty, the machine's own apt sources are used.
         type: dict
         default: {}
         options:
@@ -45,13 +45,14 @@ argument_specs:
             description: A directory on the controller with the package and its dependencies, as C(.deb) files.
             type: path
           deb:
-            description: One package file, a path on the controller or a URL.
+            description: A single package file, as a path on the controller or a URL.
             type: str
           checksum:
             description: The checksum of that file, as V(sha256:…).
             type: str
       cluster_monitoring_alerts_to:
-        description: Where alerts go, a mail address or a URL that takes Alertmanager's webhooks. If it is empty, alerts are only shown on Prometheus' pages.
+        description: >-
+          Where alerts go, either an email address or a URL that accepts Alertmanager webhooks. If it is empty, alerts are only shown on Prometheus' pages.
         type: str
         default: ""
       cluster_monitoring_mail_server:
@@ -59,7 +60,7 @@ argument_specs:
         type: str
         default: localhost:25
       cluster_monitoring_mail_from:
-        description: The sender of these mails. The default is C(prometheus) at the machine's name.
+        description: The sender address of alert emails. The default is C(prometheus) at the machine's name.
         type: str
       cluster_monitoring_receiver:
         description: Any other receiver of alerts, in the format of Alertmanager's C(receivers), for example with C(slack_configs).
@@ -79,7 +80,7 @@ argument_specs:
         default: 9093
       cluster_monitoring_machine_port:
         description: >-
-          The port where C(prometheus-node-exporter) serves the figures of each machine. To change it, also change
+          The port where C(prometheus-node-exporter) serves each machine's metrics. To change it, also change
           C(/etc/default/prometheus-node-exporter).
         type: int
         default: 9100
@@ -101,14 +102,14 @@ argument_specs:
         default: 60
   install:
     short_description: Install Prometheus and Alertmanager
-    description: Installs the programs as O(cluster_monitoring_install_method) says, and starts nothing.
+    description: Installs the software according to O(cluster_monitoring_install_method). Does not start anything.
     options: *options
   configure:
-    short_description: Write the settings and units of the monitoring
+    short_description: Write the settings and units of the monitoring services
     description: Writes the targets, the alerts, the page of graphs and the units.
     options: *options
   service:
-    short_description: Start the monitoring, or restart it with new settings
+    short_description: Start the monitoring services, or restart them with new settings
     description: Restarts only daemons that run with old settings.
     options: *options
   health:
@@ -116,18 +117,18 @@ argument_specs:
     description: Queries Prometheus.
     options: *options
   restart:
-    short_description: Restart the monitoring, with its present settings and programs
+    short_description: Restart the monitoring services with their current settings and programs
     description: The playbook C(update_machines) uses it after updates.
     options: *options
   machine:
-    short_description: Let Prometheus read a machine's own figures
+    short_description: Expose a machine's metrics to Prometheus
     description: Installs and starts C(prometheus-node-exporter), on any machine of the cluster.
     options: *options
   uninstall:
-    short_description: Remove the monitoring from the machine
+    short_description: Remove monitoring from the machine
     description: Stops the units and removes their settings. Prometheus and its data stay.
     options: *options
   look:
-    short_description: Read the state of the monitoring, and change nothing
+    short_description: Read the state of the monitoring services, and change nothing
     description: Reads the versions and the deployed settings, and keeps them as facts for the plan.
     options: *options

@@ -1,5 +1,5 @@
 ---
-- name: Configure the monitoring
+- name: Configure monitoring
   ansible.builtin.import_role:
     name: aurora.cluster._common
     tasks_from: configure

@@ -6,6 +6,6 @@
     unit: cluster-prometheus.service
     timeout: "{{ cluster_monitoring_health_timeout }}"
     expectation: >-
-      {{ inventory_hostname }}: Prometheus should be ready on port {{ cluster_monitoring_port }} within {{ cluster_monitoring_health_timeout }} s
+      {{ inventory_hostname }}: expected Prometheus to be ready on port {{ cluster_monitoring_port }} within {{ cluster_monitoring_health_timeout }} s
       (cluster_monitoring_health_timeout).
   when: not ansible_check_mode

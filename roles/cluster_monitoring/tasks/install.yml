@@ -1,5 +1,5 @@
 ---
-- name: Check whether the machine has a Prometheus of its own
+- name: Check whether Prometheus is already installed
   aurora.cluster.deb_packages:
     packages: "{{ [cluster_monitoring_package_name] + cluster_monitoring_package_dependencies }}"
   check_mode: true
@@ -14,7 +14,7 @@
     _common_component: cluster_monitoring
 
 # They would take the ports at the next boot.
-- name: Disable the packages' own units
+- name: Disable the units shipped with the packages
   ansible.builtin.systemd_service:
     name: "{{ item }}"
     enabled: false

@@ -1,5 +1,5 @@
 ---
-- name: Gather facts about the monitoring
+- name: Gather facts about the monitoring services
   ansible.builtin.import_role:
     name: aurora.cluster._common
     tasks_from: look

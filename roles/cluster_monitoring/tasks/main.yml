@@ -4,11 +4,11 @@
   # Not where a play before this one has seen the programs or brought them.
   when: "'cluster_monitoring' not in __aurora_cluster_plan.installed[inventory_hostname] | default([])"
 
-- name: Configure the monitoring
+- name: Configure monitoring
   ansible.builtin.import_tasks: configure.yml
 
-- name: Run the monitoring
+- name: Start the monitoring services
   ansible.builtin.import_tasks: service.yml
 
-- name: Check the health of the monitoring
+- name: Check the health of the monitoring services
   ansible.builtin.import_tasks: health.yml

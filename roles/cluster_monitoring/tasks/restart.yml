@@ -1,8 +1,8 @@
 ---
-- name: Restart the monitoring without configuring it
+- name: Restart the monitoring services without reconfiguring them
   ansible.builtin.import_tasks: service.yml
   vars:
     _common_restart: true
 
-- name: Check the health of the monitoring
+- name: Check the health of the monitoring services
   ansible.builtin.import_tasks: health.yml

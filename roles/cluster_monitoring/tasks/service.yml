@@ -1,5 +1,5 @@
 ---
-- name: Start the monitoring, or restart it with new settings
+- name: Start the monitoring services, or restart them with new settings
   ansible.builtin.import_role:
     name: aurora.cluster._common
     tasks_from: service

@@ -1,17 +1,17 @@
 ---
-- name: Uninstall the monitoring
+- name: Uninstall monitoring
   ansible.builtin.import_role:
     name: aurora.cluster._common
     tasks_from: uninstall
   vars:
     _common_about: "{{ __cluster_monitoring_about }}"
 
-- name: Check whether the exporter of the machine's figures came with the monitoring
+- name: Check whether this role installed the node exporter
   ansible.builtin.stat:
     path: "{{ __cluster_monitoring_mark }}"
   register: __cluster_monitoring_marked
 
-- name: Remove the exporter of the machine's figures
+- name: Remove the node exporter
   when: __cluster_monitoring_marked.stat.exists
   block:
     - name: Remove the package
@@ -20,7 +20,7 @@
         state: absent
         lock_timeout: 120
 
-    - name: Remove the record
+    - name: Remove the marker file
       ansible.builtin.file:
         path: "{{ __cluster_monitoring_mark }}"
         state: absent

@@ -2,7 +2,7 @@
 # What this component is, for the entry points of _common that look, configure and start.
 __cluster_monitoring_about:
   component: cluster_monitoring
-  title: the monitoring
+  title: the monitoring services
   daemons: "{{ [__cluster_monitoring_exporter, __cluster_monitoring_prometheus]
     + ([__cluster_monitoring_alertmanager] if __cluster_monitoring_sends else []) }}"
   state:

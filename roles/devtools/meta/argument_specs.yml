@@ -10,11 +10,11 @@ argument_specs:
         choices: [package, archive, none]
         default: package
       devtools_package_name:
-        description: The package.
+        description: The package name.
         type: str
         default: aurora-tools
       devtools_package_version:
-        description: Its version. An asterisk stands for any characters.
+        description: The package version. An asterisk matches any characters.
         type: str
         default: 0.22.0+embedded11
       devtools_package_dependencies:
@@ -23,7 +23,7 @@ argument_specs:
         elements: str
         default: []
       devtools_package_source:
-        description: Where the package comes from. Empty for the machine's own apt sources. The default is C(aurora_cluster_packages).
+        description: Where the package comes from. If empty, the machine's own apt sources are used. The default is C(aurora_cluster_packages).
         type: dict
         options:
           url:
@@ -44,13 +44,14 @@ argument_specs:
             description: A directory on the controller with the package and its dependencies, as C(.deb) files.
             type: path
           deb:
-            description: One package file, a path on the controller or a URL.
+            description: A single package file, as a path on the controller or a URL.
             type: str
           checksum:
             description: The checksum of that file, as V(sha256:…).
             type: str
       devtools_archive_url:
-        description: A tarball, a path on the controller or a URL. The default is the archive that C(aurora.cluster.build) kept in C(aurora_cluster_builds).
+        description: >-
+          The tarball, as a path on the controller or a URL. The default is the archive that C(aurora.cluster.build) kept in C(aurora_cluster_builds).
         type: str
       devtools_archive_checksum:
         description: Its checksum, as V(sha256:…). The default is the checksum of the archive that C(aurora.cluster.build) kept.
@@ -64,14 +65,14 @@ argument_specs:
         type: str
       devtools_zk:
         description: >-
-          The ZooKeeper hosts, comma separated. The default is the first scheduler's C(aurora_scheduler_zk_endpoints), or else composed from the
+          The ZooKeeper hosts, comma separated. The default is the first scheduler's C(aurora_scheduler_zk_endpoints), or else derived from the
           group C(zookeeper) or C(aurora_cluster_zookeeper).
         type: str
       devtools_zk_port:
         description: Their client port. The default is the first server's.
         type: int
       devtools_scheduler_zk_path:
-        description: The node in ZooKeeper where clients find the leading scheduler. The default is the first scheduler's C(aurora_scheduler_serverset_path).
+        description: The znode where clients find the leading scheduler. The default is the first scheduler's C(aurora_scheduler_serverset_path).
         type: str
       devtools_slave_root:
         description: The work directory of the agents. The default is the first agent's C(mesos_slave_work_dir).
@@ -92,7 +93,7 @@ argument_specs:
         default: 30
   install:
     short_description: Install Aurora's clients
-    description: Installs the programs as O(devtools_install_method) says, and starts nothing.
+    description: Installs the software according to O(devtools_install_method). Does not start anything.
     options: *options
   configure:
     short_description: Write the settings of Aurora's clients

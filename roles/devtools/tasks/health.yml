@@ -14,7 +14,7 @@
     - name: Fail with the client's error
       ansible.builtin.fail:
         msg: >-
-          {{ inventory_hostname }}: the client found no leading scheduler of the cluster {{ devtools_cluster_name }}
-          (devtools_cluster_name). `aurora job list {{ devtools_cluster_name }}`, tried {{ devtools_health_timeout }} times, a second apart
-          (devtools_health_timeout), failed with: {{ __devtools_answer.stderr | default(__devtools_answer.msg, true) }}.
-          Check that a scheduler leads (aurora.cluster.status), then run this again.
+          {{ inventory_hostname }}: the Aurora client could not find a leading scheduler for cluster {{ devtools_cluster_name }} (devtools_cluster_name).
+          `aurora job list {{ devtools_cluster_name }}` still failed after {{ devtools_health_timeout }} retries at 1 s intervals (devtools_health_timeout):
+          {{ __devtools_answer.stderr | default(__devtools_answer.msg, true) }}. Check that the schedulers have a leader (aurora.cluster.status), then try
+          again.

@@ -1,5 +1,5 @@
 ---
-- name: Gather facts about Aurora's clients
+- name: Gather facts about the Aurora clients
   ansible.builtin.import_role:
     name: aurora.cluster._common
     tasks_from: look

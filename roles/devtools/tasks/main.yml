@@ -1,11 +1,11 @@
 ---
-- name: Install Aurora's clients
+- name: Install the Aurora clients
   ansible.builtin.include_tasks: install.yml
   # Not where a play before this one has seen the programs or brought them.
   when: "'devtools' not in __aurora_cluster_plan.installed[inventory_hostname] | default([])"
 
-- name: Configure Aurora's clients
+- name: Configure the Aurora clients
   ansible.builtin.import_tasks: configure.yml
 
-- name: Check that Aurora's clients work
+- name: Check that the Aurora clients work
   ansible.builtin.import_tasks: health.yml

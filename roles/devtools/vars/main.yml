@@ -2,7 +2,7 @@
 # What this component is, for the entry points of _common that look and configure.
 __devtools_about:
   component: devtools
-  title: Aurora's clients
+  title: the Aurora clients
   directories: "{{ {devtools_clusters_file | dirname: {'owner': 'root', 'group': 'root', 'mode': '0755'}} }}"
   files: "{{ {devtools_clusters_file: {'content': lookup('ansible.builtin.template', 'clusters.json.j2'), 'owner': 'root', 'group': 'root', 'mode': '0644',
     'form': 'json'}} }}"

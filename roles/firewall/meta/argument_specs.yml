@@ -12,13 +12,13 @@ argument_specs:
         type: bool
         default: false
       firewall_admin_cidrs:
-        description: Addresses and networks that reach every port, such as C(192.0.2.0/24). They must include the controller's address.
+        description: Addresses and networks that can reach every port, such as C(192.0.2.0/24). They must include the controller's address.
         type: list
         elements: str
         default: []
       firewall_public_ports:
         description:
-          - TCP ports that everybody reaches, such as those of the tasks, C(31000-32000).
+          - TCP ports that are open to everyone, such as the task ports C(31000-32000).
           - A range leaves out the port of a secured Aurora scheduler, because people without a login could stop the scheduler there. If that port must
             be public, list it by itself.
         type: list

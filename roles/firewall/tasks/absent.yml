@@ -1,5 +1,5 @@
 ---
-- name: Disable the firewall's unit
+- name: Disable the firewall unit
   ansible.builtin.command:
     argv: [systemctl, disable, --now, "{{ __firewall_unit }}.service"]
   register: __firewall_disabled
@@ -13,7 +13,7 @@
   changed_when: __firewall_deleted.rc == 0
   failed_when: __firewall_deleted.rc != 0 and 'No such file or directory' not in __firewall_deleted.stderr ~ __firewall_deleted.msg | default('')
 
-- name: Remove the firewall's files
+- name: Remove the firewall files
   ansible.builtin.file:
     path: "{{ item }}"
     state: absent

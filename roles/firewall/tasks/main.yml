@@ -11,8 +11,8 @@
 - name: Refuse rules that would lock the controller out
   ansible.builtin.fail:
     msg: >-
-      {{ inventory_hostname }}: its firewall has not been changed. The controller connects from {{ __controller }}, which is neither a machine of the
-      cluster nor in firewall_admin_cidrs ({{ __firewall_admins | join(', ') or 'empty' }}). Add it there.
+      {{ inventory_hostname }}: the firewall was not changed because the new rules would lock out the controller. It connects from {{ __controller }}, which is
+      neither a cluster machine nor in firewall_admin_cidrs ({{ __firewall_admins | join(', ') or 'empty' }}). Add the address to firewall_admin_cidrs.
   vars:
     __controller: "{{ __firewall_connection.stdout.split() | first | default('') }}"
   when: __controller | length > 0 and not __firewall_allowed | aurora.cluster.allows(__controller)
@@ -36,7 +36,7 @@
   register: __firewall_compared
   changed_when: __firewall_compared.changed or __firewall_table.rc != 0
 
-- name: Change the rules
+- name: Update the rules
   ansible.builtin.include_tasks: _change.yml
   when: __firewall_compared is changed and not ansible_check_mode
 
@@ -45,7 +45,7 @@
     directories: "{{ {__firewall_drop_in | dirname: {'owner': 'root', 'group': 'root', 'mode': '0755'}} }}"
     files: "{{ __firewall_units | aurora.cluster.packed }}"
 
-- name: Enable the firewall's unit
+- name: Enable the firewall unit
   ansible.builtin.systemd_service:
     name: "{{ __firewall_unit }}.service"
     enabled: true

@@ -21,7 +21,7 @@ argument_specs:
         description: The name of the block, C(aurora_cluster_name) by default. Each cluster in a file needs its own.
         type: str
       hosts_candidates:
-        description: Host variables that can have the address that other machines use, in order. The first variable that is set must have an address.
+        description: Host variables that may hold the address that other machines use, in order. The first variable that is set must contain an address.
         type: list
         elements: str
         default: [cluster_address, ansible_host]
@@ -74,10 +74,10 @@ argument_specs:
     options: *options
 
   controller:
-    short_description: Write the cluster's names into the controller's hosts file, if you want that
+    short_description: Write the cluster's names into the controller's hosts file, if enabled
     description:
       - The same block in the controller's own C(/etc/hosts), with the addresses the controller uses.
-      - Writes nothing unless O(hosts_manage_controller=true), or if the controller is one of the machines.
+      - Writes only if O(hosts_manage_controller=true) and the controller is not one of the machines.
       - With O(hosts_state=absent), the names are removed whatever the other variables say.
     options:
       <<: *options
@@ -86,7 +86,7 @@ argument_specs:
         type: bool
         default: false
       hosts_controller_candidates:
-        description: Host variables that can have the address that the controller uses, in order.
+        description: Host variables that may hold the address that the controller uses, in order.
         type: list
         elements: str
         default: [ansible_host, cluster_address]

@@ -1,4 +1,4 @@
 ---
 # Its variables are compared with their description before this.
-- name: Validate the variables of the hosts file
+- name: Validate the hosts file variables
   ansible.builtin.meta: noop

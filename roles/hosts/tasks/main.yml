@@ -1,8 +1,8 @@
 ---
-- name: Compose the hosts file's entries
+- name: Generate the hosts file entries
   ansible.builtin.import_tasks: _entries.yml
 
-- name: Keep the cluster's names in the hosts file
+- name: Manage the cluster's entries in the hosts file
   aurora.cluster.hosts_file:
     block: "{{ hosts_block }}"
     entries: "{{ __hosts_entries | default([]) }}"

@@ -1,10 +1,10 @@
 ---
 # The rest costs money, and a key that somebody has lost is no reason to go on paying.
-- name: Report that the key pair stays
+- name: Report that the key pair will be kept
   ansible.builtin.debug:
     msg: >-
-      There is no file {{ instances_cloudstack_public_key_file }} to compare with: the key pair {{ instances_cloudstack_key_pair }}
-      stays in the cloud.
+      Keeping key pair {{ instances_cloudstack_key_pair }} in the cloud: cannot verify that it is yours because {{ instances_cloudstack_public_key_file }} does
+      not exist.
   when: instances_cloudstack_public_key_file | length > 0 and not instances_cloudstack_public_key_file | expanduser is exists
 
 - name: List what would be removed
@@ -31,8 +31,8 @@
     that: instances_cloudstack_confirm == instances_cloudstack_cluster
     quiet: true
     fail_msg: >-
-      This destroys {{ __instances_cloudstack_found.destroyed | join(', ') }} of the cluster {{ instances_cloudstack_cluster }}, with their
-      disks. Nothing was changed. If that is what you want, add:
+      This would destroy {{ __instances_cloudstack_found.destroyed | join(', ') }} in cluster {{ instances_cloudstack_cluster }}, including the disks. Nothing
+      was changed. To confirm, add
       -e instances_cloudstack_confirm={{ instances_cloudstack_cluster }} (in a checkout: make cloud-down CONFIRM={{ instances_cloudstack_cluster }})
   when: __instances_cloudstack_found.destroyed | length > 0 and not ansible_check_mode
 
@@ -44,5 +44,5 @@
     path: "{{ instances_cloudstack_known_hosts }}"
     state: absent
 
-- name: Read the inventory again
+- name: Refresh the inventory
   ansible.builtin.meta: refresh_inventory

@@ -18,18 +18,18 @@
   vars:
     checks:
       - wrong: "{{ instances_cloudstack_machines | length == 0 }}"
-        text: "instances_cloudstack_machines is empty: list the wanted machines. To remove them all, use destroy.yml."
+        text: "instances_cloudstack_machines is empty: list the machines to create. To remove all machines, use destroy.yml."
       - wrong: "{{ instances_cloudstack_public_key_file | length > 0 and not __instances_cloudstack_key_file.stat.exists }}"
-        text: "instances_cloudstack_public_key_file: there is no file {{ instances_cloudstack_public_key_file }}.
-          Name your public key, or make one with `ssh-keygen -t ed25519`."
+        text: "instances_cloudstack_public_key_file: {{ instances_cloudstack_public_key_file }} not found.
+          Specify your public key file, or create one with `ssh-keygen -t ed25519`."
       - wrong: "{{ closed and instances_cloudstack_admin_cidrs | length == 0 }}"
-        text: "instances_cloudstack_admin_cidrs is empty, so nobody could reach the machines. List the networks that you connect from, such as 203.0.113.7/32."
+        text: "instances_cloudstack_admin_cidrs is empty, so the machines would be unreachable. List the networks you connect from, such as 203.0.113.7/32."
     closed: "{{ __instances_cloudstack_has_group or instances_cloudstack_public_access | length > 0 }}"
     problems: "{{ checks | selectattr('wrong') | map(attribute='text') | list }}"
 
 - name: Create the machines, and remove outdated host keys
   block:
-    - name: Create or change the machines in the cloud
+    - name: Create or update the machines in the cloud
       aurora.cluster.cloudstack_instances:
         endpoint: "{{ instances_cloudstack_endpoint | default(omit, true) }}"
         key: "{{ instances_cloudstack_key | default(omit, true) }}"
@@ -57,10 +57,10 @@
   # Of those that were deployed before another one failed, too.
   always:
     # It knows by which address ssh reaches a machine, which may be that of another network.
-    - name: Read the inventory again
+    - name: Refresh the inventory
       ansible.builtin.meta: refresh_inventory
 
-    - name: Remove host keys of former machines at these addresses
+    - name: Remove stale host keys for these addresses
       ansible.builtin.known_hosts:
         path: "{{ instances_cloudstack_known_hosts }}"
         name: "{{ item }}"
@@ -79,7 +79,7 @@
     that: missing | length == 0
     quiet: true
     fail_msg: >-
-      {{ missing | join(', ') }}: running in the cloud, but not in the inventory. The inventory file must name the same account, project and cluster
+      {{ missing | join(', ') }}: running in the cloud, but not in the inventory. The inventory file must specify the same account, project and cluster
       ({{ instances_cloudstack_cluster }}); see inventory/cloudstack.
   vars:
     missing: "{{ instances_cloudstack_machines | map(attribute='name') | difference(groups['all']) }}"
@@ -90,7 +90,7 @@
     that: unreached | length == 0
     quiet: true
     fail_msg: >-
-      {{ unreached | join(', ') }}: reached only by a forwarded port, which the inventory does not use. Add a line to its file cloudstack.yml:
+      {{ unreached | join(', ') }}: reachable only through a forwarded port, which the inventory does not use. Add this line to the inventory's cloudstack.yml:
       "ansible_host: [port_forward, public, default]"
   vars:
     forwarded: "{{ __instances_cloudstack_done.machines | selectattr('ssh_port') | map(attribute='name') | list }}"

@@ -1,10 +1,10 @@
 ---
 # The rest costs money, and a key that somebody has lost is no reason to go on paying.
-- name: Report that the ssh key stays
+- name: Report that the SSH key will be kept
   ansible.builtin.debug:
     msg: >-
-      There is no file {{ instances_exoscale_public_key_file }} to compare with: the ssh key {{ instances_exoscale_key_pair }}
-      stays at Exoscale.
+      Keeping SSH key {{ instances_exoscale_key_pair }} on Exoscale: cannot verify that it is yours because {{ instances_exoscale_public_key_file }} does not
+      exist.
   when: instances_exoscale_public_key_file | length > 0 and not instances_exoscale_public_key_file | expanduser is exists
 
 - name: List what would be removed
@@ -29,13 +29,13 @@
     that: instances_exoscale_confirm == instances_exoscale_cluster
     quiet: true
     fail_msg: >-
-      This destroys {{ __instances_exoscale_found.destroyed | join(', ') }} of the cluster {{ instances_exoscale_cluster }}, with their
-      disks. Nothing was changed. If that is what you want, add:
+      This would destroy {{ __instances_exoscale_found.destroyed | join(', ') }} in cluster {{ instances_exoscale_cluster }}, including the disks. Nothing was
+      changed. To confirm, add
       -e instances_exoscale_confirm={{ instances_exoscale_cluster }}
       (in a checkout: make cloud-down CLOUD=inventory/exoscale CONFIRM={{ instances_exoscale_cluster }})
   when: __instances_exoscale_found.destroyed | length > 0 and not ansible_check_mode
 
-- name: Remove the machines and the cluster's other resources at Exoscale
+- name: Remove the machines and the cluster's other resources from Exoscale
   aurora.cluster.exoscale_instances: *removal
 
 - name: Remove the machines' host keys
@@ -43,5 +43,5 @@
     path: "{{ instances_exoscale_known_hosts }}"
     state: absent
 
-- name: Read the inventory again
+- name: Refresh the inventory
   ansible.builtin.meta: refresh_inventory

@@ -18,17 +18,17 @@
   vars:
     checks:
       - wrong: "{{ instances_exoscale_machines | length == 0 }}"
-        text: "instances_exoscale_machines is empty: list the wanted machines. To remove them all, use destroy.yml."
+        text: "instances_exoscale_machines is empty: list the machines to create. To remove all machines, use destroy.yml."
       - wrong: "{{ instances_exoscale_public_key_file | length > 0 and not __instances_exoscale_key_file.stat.exists }}"
-        text: "instances_exoscale_public_key_file: there is no file {{ instances_exoscale_public_key_file }}.
-          Name your public key, or make one with `ssh-keygen -t ed25519`."
+        text: "instances_exoscale_public_key_file: {{ instances_exoscale_public_key_file }} not found.
+          Specify your public key file, or create one with `ssh-keygen -t ed25519`."
       - wrong: "{{ instances_exoscale_security_group | length > 0 and instances_exoscale_admin_cidrs | length == 0 }}"
-        text: "instances_exoscale_admin_cidrs is empty, so nobody could reach the machines. List the networks that you connect from, such as 203.0.113.7/32."
+        text: "instances_exoscale_admin_cidrs is empty, so the machines would be unreachable. List the networks you connect from, such as 203.0.113.7/32."
     problems: "{{ checks | selectattr('wrong') | map(attribute='text') | list }}"
 
 - name: Create the machines, and remove outdated host keys
   block:
-    - name: Create or change the machines at Exoscale
+    - name: Create or update the machines on Exoscale
       aurora.cluster.exoscale_instances:
         endpoint: "{{ instances_exoscale_endpoint | default(omit, true) }}"
         key: "{{ instances_exoscale_key | default(omit, true) }}"
@@ -54,10 +54,10 @@
   # Of those that were deployed before another one failed, too.
   always:
     # It knows by which address ssh reaches a machine, which may be a private one.
-    - name: Read the inventory again
+    - name: Refresh the inventory
       ansible.builtin.meta: refresh_inventory
 
-    - name: Remove host keys of former machines at these addresses
+    - name: Remove stale host keys for these addresses
       ansible.builtin.known_hosts:
         path: "{{ instances_exoscale_known_hosts }}"
         name: "{{ item }}"
@@ -73,7 +73,7 @@
     that: missing | length == 0
     quiet: true
     fail_msg: >-
-      {{ missing | join(', ') }}: running at Exoscale, but not in the inventory. The inventory file must use the same key and name the same cluster ({{
+      {{ missing | join(', ') }}: running on Exoscale, but not in the inventory. The inventory file must use the same API key and cluster name ({{
       instances_exoscale_cluster }}); see inventory/exoscale.
   vars:
     missing: "{{ instances_exoscale_machines | map(attribute='name') | difference(groups['all']) }}"

@@ -21,11 +21,11 @@ import tempfile
 TRIALS = {
     "namespaces": (
         ["unshare", "--mount", "--pid", "--fork", "--uts", "--ipc", "--net", "--cgroup", "true"],
-        "root needs the capability CAP_SYS_ADMIN, which a container has to be given",
+        "root needs the CAP_SYS_ADMIN capability, which must be granted explicitly in a container",
     ),
     "bridges": (
         ["unshare", "--net", "sh", "-c", "ip link add trial type bridge && ip link add name a type veth peer name b"],
-        "load the kernel modules bridge and veth",
+        "load the bridge and veth kernel modules",
     ),
     "overlay mounts": (
         [
@@ -36,7 +36,7 @@ TRIALS = {
             "cd {directory} && mkdir lower upper work root"
             " && mount -t overlay trial -o lowerdir=lower,upperdir=upper,workdir=work root",
         ],
-        "load the kernel module overlay, and keep instances_local_directory on a file system that is not itself an overlay",
+        "load the overlay kernel module, and keep instances_local_directory on a file system that is not itself an overlay",
     ),
 }
 
@@ -44,14 +44,14 @@ TRIALS = {
 def platform_problems() -> list[str]:
     uname = os.uname()
     if uname.sysname != "Linux":
-        return [f"this is {uname.sysname}, and local machines need Linux"]
+        return [f"local machines require Linux, but this computer runs {uname.sysname}"]
     problems = []
     if uname.machine != "x86_64":
-        problems.append(f"this computer is {uname.machine}, and local machines need amd64 (x86_64)")
+        problems.append(f"local machines require amd64 (x86_64), but this computer is {uname.machine}")
     if os.geteuid() != 0:
         problems.append("you are not root; run the playbook as root")
     if not shutil.which("apt-get"):
-        problems.append("there is no apt-get, and the machines are made from Debian's packages with Debian's tools")
+        problems.append("apt-get not found; local machines are built from Debian packages with Debian tools")
     return problems
 
 
@@ -66,7 +66,7 @@ def kernel_problems(directory: pathlib.Path) -> list[str]:
             argv = [part.format(directory=scratch) for part in command]
             result = subprocess.run(argv, check=False, capture_output=True, text=True)
         if result.returncode:
-            problems.append(f"{what} do not work here ({result.stderr.strip()}); {remedy}")
+            problems.append(f"{what} do not work on this computer ({result.stderr.strip()}); {remedy}")
         if what == "namespaces" and problems:
             break  # the other trials need them
     return problems
@@ -85,7 +85,7 @@ def limit_obstacle(tree: pathlib.Path, file: str, enable: str = "") -> str:
         finally:
             scratch.rmdir()
     except OSError as error:
-        return f"{file} cannot be set below {tree} ({error.strerror})"
+        return f"cannot set {file} under {tree} ({error.strerror})"
     return ""
 
 
@@ -93,12 +93,12 @@ def unified_obstacle(tree: pathlib.Path, controller: str, file: str, under_syste
     """Return what keeps a controller of version 2 from limiting machines, or nothing."""
     offered = tree / "cgroup.controllers"
     if not offered.exists() or controller not in offered.read_text(encoding="ascii").split():
-        return f"this kernel offers no {controller} controller"
+        return f"this kernel has no {controller} cgroup controller"
     if under_systemd:
         return ""  # the tree is systemd's, which enables what is offered
     # The kernel's own root has no type, and it alone may hold processes and enable controllers for cgroups below.
     if (tree / "cgroup.type").exists() and (tree / "cgroup.procs").read_text(encoding="ascii").strip():
-        return f"the cgroup {tree} holds processes, as it does in a container"
+        return f"cgroup {tree} contains processes (typical in a container)"
     return limit_obstacle(tree, file, controller)
 
 
@@ -125,11 +125,11 @@ def cgroup_state(
     unified = (root / "cgroup.controllers").exists()
     if not unified and not (root / "systemd").is_dir() and not (root / "unified").is_dir():
         return [
-            f"neither a cgroup v2 tree nor systemd's own is mounted below {root}; "
+            f"neither a cgroup v2 hierarchy nor the systemd hierarchy is mounted under {root}; run: "
             f"mkdir {root}/systemd && mount -t cgroup -o none,name=systemd systemd {root}/systemd"
         ], []
     if not os.access(root / ("cgroup.procs" if unified else "systemd"), os.W_OK):
-        return [f"{root} is read-only here, as in a container that may not make cgroups"], []
+        return [f"{root} is read-only (typical in a container that is not allowed to create cgroups)"], []
     return [], unenforced_limits(root, unified, under_systemd)
 
 
@@ -148,7 +148,7 @@ def route_problems(wish: dict, routes: str) -> list[str]:
         if existing.prefixlen == 0:
             continue
         problems += [
-            f"{variable} ({network}) overlaps the network {existing} of interface {interface}; set another {variable}"
+            f"{variable} ({network}) overlaps network {existing} on interface {interface}; set {variable} to a different value"
             for network, (ours, variable) in wanted.items()
             if interface != ours and existing.overlaps(network)
         ]
@@ -158,7 +158,7 @@ def route_problems(wish: dict, routes: str) -> list[str]:
 def machine_problems(machines: list[dict]) -> list[str]:
     problems = []
     if not machines:
-        problems.append("the group aurora_cluster has no hosts")
+        problems.append("the aurora_cluster group has no hosts")
     taken: dict[int, str] = {}
     for machine in machines:
         name = machine["name"]
@@ -167,31 +167,35 @@ def machine_problems(machines: list[dict]) -> list[str]:
         except (TypeError, ValueError):
             number = 0
         if not re.fullmatch(r"[a-z0-9]([a-z0-9-]{0,40}[a-z0-9])?", name):
-            problems.append(f"{name}: a machine's name is made of small letters, digits and inner hyphens, 42 at most")
+            problems.append(
+                f"{name}: invalid machine name; use up to 42 lowercase letters, digits and hyphens, with no leading or trailing hyphen"
+            )
         if not 2 <= number <= 254:
             problems.append(
-                f"{name}: instances_local_number is {machine['number']!r}; give the host a number from 2 to 254"
+                f"{name}: invalid instances_local_number {machine['number']!r}; expected a number from 2 to 254"
             )
         elif number in taken:
             problems.append(
-                f"{name}: instances_local_number {number} is also that of {taken[number]}; numbers are unique"
+                f"{name}: instances_local_number {number} is already used by {taken[number]}; numbers must be unique"
             )
         else:
             taken[number] = name
         if not re.fullmatch(r"[1-9][0-9]*[MG]", str(machine["memory"])):
-            problems.append(f"{name}: instances_local_memory is {machine['memory']!r}; give it as 512M or 2G")
+            problems.append(
+                f"{name}: invalid instances_local_memory {machine['memory']!r}; expected a size such as 512M or 2G"
+            )
         try:
             enough = float(machine["cpus"]) >= 0.01
         except (TypeError, ValueError):
             enough = False
         if not enough:
             problems.append(
-                f"{name}: instances_local_cpus is {machine['cpus']!r}; give a number of CPUs, such as 0.5 or 2"
+                f"{name}: invalid instances_local_cpus {machine['cpus']!r}; expected a number of CPUs, such as 0.5 or 2"
             )
     return problems
 
 
-LOSS = "That deletes all its machines and their data"
+LOSS = "Removing the set deletes all its machines and their data"
 
 
 def existing_machines(wish: dict) -> tuple[list[str], list[str]]:
@@ -209,20 +213,20 @@ def existing_machines(wish: dict) -> tuple[list[str], list[str]]:
         image = pathlib.Path(os.readlink(link))
         if name in releases and release_of(directory / name, image) != releases[name]:
             problems.append(
-                f"{name} runs {release_of(directory / name, image)}, and its instances_local_release is {releases[name]}. Set it back, or upgrade the "
+                f"{name} runs {release_of(directory / name, image)}, but its instances_local_release is {releases[name]}. Revert the variable, upgrade the "
                 f"machine with aurora.cluster.update_machines, or remove this set of machines (destroy.yml). {LOSS}"
             )
         elif not image.is_dir():
             problems.append(
-                f"{name}: its image {image} is gone, and {name} cannot start without it; put it back from a copy, "
+                f"{name}: its image {image} is missing, and {name} cannot start without it; restore it from a copy, "
                 f"or remove this set of machines (destroy.yml). {LOSS}"
             )
     wanted = {machine["name"] for machine in wish["machines"]}
     extra = [name for name in present if name not in wanted]
     taken = {address_of(directory / name): name for name in extra}
     problems += [
-        f"{machine['name']} is new and has the address of {taken[machine['address']]}, which is no longer in the inventory and stays; "
-        "give the new machine another instances_local_number or the old name"
+        f"{machine['name']} is new but has the same address as {taken[machine['address']]}, an existing machine that is no longer in the inventory; "
+        "give the new machine a different instances_local_number, or reuse the old name"
         for machine in wish["machines"]
         if machine["address"] in taken
     ]

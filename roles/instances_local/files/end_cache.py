@@ -36,7 +36,12 @@ def stop(cache: pathlib.Path) -> None:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--lock", type=pathlib.Path, required=True)
-    parser.add_argument("--cache", type=pathlib.Path, required=True, help="its directory, in that of all sets")
+    parser.add_argument(
+        "--cache",
+        type=pathlib.Path,
+        required=True,
+        help="the cache directory, inside the directory that holds all sets",
+    )
     parser.add_argument("--address", required=True)
     arguments = parser.parse_args()
     sets = arguments.cache.parent

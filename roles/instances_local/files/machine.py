@@ -95,7 +95,11 @@ def limit_unified(root: pathlib.Path, group: str, limits: dict[str, object]) -> 
     # Only the kernel's own root, which has no type, may hold processes and enable controllers. Elsewhere memory would be
     # refused, and cpu would leave cgroups below in which no process may be.
     if limits and (root / "cgroup.type").exists() and (root / "cgroup.procs").read_text(encoding="ascii").strip():
-        print(f"machine: {root} holds processes, so no cgroup below it can be limited", file=sys.stderr, flush=True)
+        print(
+            f"machine: {root} contains processes, so limits cannot be set on its child cgroups",
+            file=sys.stderr,
+            flush=True,
+        )
         return
     above = [root, *[root / parent for parent in reversed(pathlib.Path(group).parents[:-1])]]
     for name, value in limits.items():
@@ -202,7 +206,7 @@ def boot(arguments: argparse.Namespace) -> None:
     home: pathlib.Path = arguments.directory
     image = pathlib.Path(os.readlink(home / "image"))
     if not image.is_dir():
-        raise SystemExit(f"machine: the image {image} is gone, and no machine that was made from it starts without it")
+        raise SystemExit(f"machine: image {image} is missing; machines created from it cannot start")
     group = f"{BASE}/{arguments.set}/{arguments.hostname}"
     # A supervisor that was killed leaves its machine running, and two of them must never share a disk.
     clean_cgroups(group)
@@ -343,7 +347,9 @@ def main() -> None:
     command.add_argument("--cpus", type=float, required=True)
     command.add_argument("--directory", type=pathlib.Path, required=True)
     command.add_argument("--unified", action="store_true", help="this release refuses to boot with only cgroup v1")
-    command.add_argument("--cgroup2-only", action="store_true", help="hide this computer's cgroup v1 from the machine")
+    command.add_argument(
+        "--cgroup2-only", action="store_true", help="hide this computer's cgroup v1 hierarchies from the machine"
+    )
     command.set_defaults(function=run)
 
     command = commands.add_parser("clean")

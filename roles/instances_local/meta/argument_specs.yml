@@ -12,35 +12,34 @@ argument_specs:
         default: aurora
       instances_local_subnet:
         description:
-          - The first three numbers of the set's addresses, such as V(10.77.5). The default depends on the set's name.
-          - A host's last number is its variable C(instances_local_number), which has no default.
+          - The first three octets of the set's addresses, such as V(10.77.5). The default depends on the set's name.
+          - A host's last octet is its variable C(instances_local_number), which has no default.
         type: str
       instances_local_directory:
-        description: Where the set is kept, its keys, ssh files and machines. The last part is the set's name.
+        description: The directory for the set's keys, SSH files and machines. The last path component is the set's name.
         type: path
       instances_local_release:
-        description: The Debian release that the machines run. The inventory may give a host its own.
+        description: The Debian release that the machines run. Can be overridden per host.
         type: str
         choices: [bookworm, trixie]
         default: bookworm
       instances_local_cgroups:
         description:
-          - The cgroup versions that the machines have. V(host) for the versions of this computer, V(v2) for only version 2. The inventory may give a
-            host its own.
+          - The cgroup versions that the machines have. V(host) for the versions of this computer, V(v2) for only version 2. Can be overridden per host.
           - By default, V(v2) if C(aurora_cluster_mesos_distribution) is V(clusterd), because its agent does not start with both versions. Otherwise V(host).
         type: str
         choices: ["", host, v2]
         default: ""
       instances_local_memory:
-        description: A machine's memory limit, such as V(512M) or V(2G). The inventory may give a host its own.
+        description: A machine's memory limit, such as V(512M) or V(2G). Can be overridden per host.
         type: str
         default: 512M
       instances_local_cpus:
-        description: A machine's limit of processor time, in processors. The inventory may give a host its own.
+        description: A machine's CPU limit, as a number of CPUs. Can be overridden per host.
         type: float
         default: 1.0
       instances_local_cache_address:
-        description: The package cache's address, put on the loopback interface. All sets use the same.
+        description: The package cache's address, put on the loopback interface. It is shared by all sets.
         type: str
         default: 10.63.255.1
       instances_local_cache_port:

@@ -1,5 +1,5 @@
 ---
-- name: Install the tools that are missing
+- name: Install missing tools
   ansible.builtin.apt:
     name: "{{ missing }}"
     install_recommends: false
@@ -11,7 +11,7 @@
     missing: "{{ __instances_local_host_packages | difference(__instances_local_answer.facts.installed) }}"
   when: missing | length > 0
 
-- name: Ask apt again which Debian archives this computer uses
+- name: Query apt again for this computer's Debian repositories
   ansible.builtin.include_tasks: _archives.yml
   when: __instances_local_answer.facts.apt_targets | length == 0
 
@@ -23,13 +23,13 @@
 # It tells a destroy.yml of another set that the package cache is still needed (files/end_cache.py). What was there before it, of a
 # new set, may be gone by now. The directory named-by-address tells the sample
 # inventories that the machines are new, so that agents get their address as their name.
-- name: Create the set's directory
+- name: Create the directory for the machine set
   ansible.builtin.command:
     argv: [flock, "{{ __instances_local_lock }}", mkdir, --parents, "{{ instances_local_directory }}/named-by-address"]
     creates: "{{ instances_local_directory }}/machines" # Ansible's ssh may have made the directory itself
   register: __instances_local_new
 
-- name: Create the package cache's directories
+- name: Create the package cache directories
   ansible.builtin.file:
     path: "{{ item.path }}"
     state: directory
@@ -41,7 +41,7 @@
     label: "{{ item.path }}"
   when: __instances_local_new is changed or item.path not in __instances_local_answer.facts.existing
 
-- name: Write the package cache's configuration
+- name: Write the package cache configuration
   ansible.builtin.template:
     src: acng.conf.j2
     dest: "{{ __instances_local_cache_home }}/etc/acng.conf"
@@ -50,13 +50,13 @@
     mode: "0640"
   diff: false
 
-- name: Add the package cache's address to this computer
+- name: Add the package cache address to the loopback interface
   ansible.builtin.command:
     argv: [ip, address, replace, "{{ instances_local_cache_address }}/32", dev, lo]
   changed_when: true
   when: __instances_local_new is changed or ('lo inet ' ~ instances_local_cache_address ~ '/32') not in __instances_local_answer.facts.addresses
 
-- name: Run the package cache
+- name: Start the package cache
   aurora.cluster.local_processes:
     processes:
       - name: aurora-cluster-package-cache
@@ -72,12 +72,12 @@
         watch: ["{{ __instances_local_cache_home }}/etc/acng.conf"]
   register: __instances_local_cache
 
-- name: Wait until the package cache answers
+- name: Wait until the package cache responds
   ansible.builtin.wait_for:
     host: "{{ instances_local_cache_address }}"
     port: "{{ instances_local_cache_port }}"
     timeout: 20
     msg: >-
-      The package cache does not answer at {{ instances_local_cache_address }}:{{ instances_local_cache_port }}.
+      The package cache is not responding at {{ instances_local_cache_address }}:{{ instances_local_cache_port }}.
       See its output in {{ __instances_local_cache_home }}/output.log and {{ instances_local_cache_directory }}/apt-log.
   when: __instances_local_cache is changed and not ansible_check_mode

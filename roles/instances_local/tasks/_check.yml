@@ -1,5 +1,5 @@
 ---
-- name: Check this computer and the wanted machines
+- name: Check this computer and the requested machines
   ansible.builtin.command:
     argv: ["{{ __instances_local_python }}", "{{ role_path }}/files/check_host.py"]
     stdin: "{{ wish | to_json }}"
@@ -18,7 +18,7 @@
   changed_when: false
   check_mode: false
 
-- name: Record the answer
+- name: Record the result
   ansible.builtin.set_fact:
     __instances_local_answer: "{{ __instances_local_check.stdout | from_json }}"
 
@@ -27,7 +27,7 @@
     that: __instances_local_answer.problems | length == 0
     quiet: true
     fail_msg: |-
-      The machines of the set {{ instances_local_cluster }} cannot run here. Nothing was changed.
+      Machine set {{ instances_local_cluster }} cannot run on this computer. Nothing was changed.
       {% for problem in __instances_local_answer.problems %}
       - {{ problem }}
       {% endfor %}

@@ -3,16 +3,16 @@
   ansible.builtin.set_fact:
     __instances_local_sources: "{{ __instances_local_answer.facts.apt_targets | aurora.cluster.local_apt_sources(__instances_local_release) }}"
 
-- name: "Work out the image's recipe: {{ __instances_local_release }}"
+- name: "Generate the image build script: {{ __instances_local_release }}"
   ansible.builtin.set_fact:
     __instances_local_recipe: "{{ lookup('ansible.builtin.template', 'image.sh.j2') }}"
 
-- name: "Name the image after its recipe: {{ __instances_local_release }}"
+- name: "Derive the image name from the build script: {{ __instances_local_release }}"
   ansible.builtin.set_fact:
     __instances_local_image: >-
       {{ __instances_local_images }}/{{ __instances_local_release }}-{{ (__instances_local_recipe | hash('sha256'))[:12] }}
 
-- name: "Build the image, once, which takes half a minute: {{ __instances_local_image | basename }}"
+- name: "Build the image (first run only, about 30 s): {{ __instances_local_image | basename }}"
   ansible.builtin.command:
     argv: [flock, "{{ __instances_local_images }}/.lock", unshare, --mount, sh, -s, "{{ __instances_local_image }}"]
     stdin: "{{ __instances_local_recipe }}"

@@ -1,5 +1,5 @@
 ---
-- name: Find the set's machines
+- name: Find the machines in the set
   ansible.builtin.find:
     paths: "{{ instances_local_directory }}/machines"
     file_type: directory
@@ -18,7 +18,7 @@
       {%- endfor -%}
       {{- processes -}}
 
-- name: Close ssh connections and remove leftover processes and cgroups
+- name: Close SSH connections and remove leftover processes and cgroups
   ansible.builtin.command:
     argv:
       - "{{ __instances_local_python }}"
@@ -33,12 +33,12 @@
     argv: [ip, link, delete, dev, "{{ __instances_local_bridge }}"]
     removes: /sys/class/net/{{ __instances_local_bridge }}
 
-- name: Remove the set's directory
+- name: Remove the directory of the machine set
   ansible.builtin.file:
     path: "{{ instances_local_directory }}"
     state: absent
 
-- name: Stop the package cache when no set is left
+- name: Stop the package cache if no machine sets remain
   ansible.builtin.command:
     argv:
       - "{{ __instances_local_python }}"

@@ -2,7 +2,7 @@
 - name: Check that this computer can run the machines
   ansible.builtin.include_tasks: _check.yml
 
-- name: Run the package cache
+- name: Start the package cache
   ansible.builtin.include_tasks: _cache.yml
 
 - name: Build an image for each Debian release
@@ -10,5 +10,5 @@
   loop: "{{ __instances_local_machines | map(attribute='release') | unique }}"
   loop_control: {loop_var: __instances_local_release}
 
-- name: Run the machines
+- name: Start the machines
   ansible.builtin.include_tasks: _machines.yml

@@ -1,5 +1,5 @@
 ---
-- name: Wait until the Mesos master knows the leader and has its registry
+- name: Wait until the Mesos master reports a leader and has recovered its registry
   aurora.cluster.component_health:
     daemon: mesos_master
     members: # a member that is restarted as it is listens where it did
@@ -8,7 +8,7 @@
     unit: mesos-master.service
     timeout: "{{ mesos_master_health_timeout }}"
     expectation: >-
-      {{ inventory_hostname }}: The Mesos master should know a leader and have recovered its registry within {{ mesos_master_health_timeout }} s
-      (mesos_master_health_timeout). {{ mesos_master_quorum }} of {{ groups['mesos_master'] | join(', ') }} must be up, and
-      {{ mesos_master_zk | regex_replace('://[^/@]*@', '://') }} must answer.
+      {{ inventory_hostname }}: expected the Mesos master to report a leader and recover its registry within {{ mesos_master_health_timeout }} s
+      (mesos_master_health_timeout). At least {{ mesos_master_quorum }} of the masters ({{ groups['mesos_master'] | join(', ') }}) must be up, and
+      {{ mesos_master_zk | regex_replace('://[^/@]*@', '://') }} must be reachable.
   when: not ansible_check_mode

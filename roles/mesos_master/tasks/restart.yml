@@ -1,5 +1,5 @@
 ---
-- name: Restart the Mesos master without configuring it
+- name: Restart the Mesos master without reconfiguring it
   ansible.builtin.import_tasks: service.yml
   vars:
     _common_restart: true

@@ -1,4 +1,4 @@
 ---
-- name: Check how this machine can contain tasks
+- name: Check which task isolation the machine supports
   ansible.builtin.include_tasks: _contain.yml
   when: _common_machine is not defined or __mesos_slave_refusals | select | length > 0

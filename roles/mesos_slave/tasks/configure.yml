@@ -1,5 +1,5 @@
 ---
-- name: Check how this machine can contain tasks
+- name: Check which task isolation the machine supports
   ansible.builtin.import_tasks: cgroups.yml
 
 - name: Configure the Mesos agent

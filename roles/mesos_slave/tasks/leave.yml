@@ -16,7 +16,7 @@
 - name: Deregister the batch
   ansible.builtin.import_tasks: deregister.yml
 
-- name: Remove the agent's former identity
+- name: Remove the old agent ID
   ansible.builtin.file:
     path: "{{ ansible_facts['aurora_cluster_mesos_slave'].settings.work_dir }}/meta/slaves/latest"
     state: absent

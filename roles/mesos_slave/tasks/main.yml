@@ -7,7 +7,7 @@
 - name: Configure the Mesos agent
   ansible.builtin.import_tasks: configure.yml
 
-- name: Run the Mesos agent
+- name: Start the Mesos agent
   ansible.builtin.import_tasks: service.yml
 
 - name: Check the health of the Mesos agent

@@ -1,5 +1,5 @@
 ---
-- name: End the maintenance of the Mesos agents
+- name: Take the Mesos agents out of maintenance
   aurora.cluster.agent_maintenance:
     state: active
     agents: "{{ mesos_slave_drain_agents }}"

@@ -1,5 +1,5 @@
 ---
-- name: Wait until the ZooKeeper server serves in a quorum
+- name: Wait until the ZooKeeper server is serving requests
   aurora.cluster.component_health:
     daemon: zookeeper
     members: # a member that is restarted as it is listens where it did
@@ -8,7 +8,7 @@
     unit: zookeeper.service
     timeout: "{{ zookeeper_health_timeout }}"
     expectation: >-
-      {{ inventory_hostname }}: ZooKeeper should serve on port {{ zookeeper_client_port }} within {{ zookeeper_health_timeout }} s (zookeeper_health_timeout). A
-      majority of {{ groups['zookeeper'] | join(', ') }} must be up and reach each other on ports {{ zookeeper_peer_port }} and
-      {{ zookeeper_election_port }}.
+      {{ inventory_hostname }}: expected ZooKeeper to serve requests on port {{ zookeeper_client_port }} within {{ zookeeper_health_timeout }} s
+      (zookeeper_health_timeout). A majority of the servers ({{ groups['zookeeper'] | join(', ') }}) must be up and able to reach each other on ports
+      {{ zookeeper_peer_port }} and {{ zookeeper_election_port }}.
   when: not ansible_check_mode

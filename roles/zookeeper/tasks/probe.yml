@@ -2,7 +2,7 @@
 - name: Gather facts about the ZooKeeper server
   ansible.builtin.include_tasks: look.yml
 
-- name: Group the machines by the answer
+- name: Group the machines by state
   ansible.builtin.import_role:
     name: aurora.cluster._common
     tasks_from: group_by_answer

@@ -1,5 +1,5 @@
 ---
-- name: Restart the ZooKeeper server without configuring it
+- name: Restart the ZooKeeper server without reconfiguring it
   ansible.builtin.import_tasks: service.yml
   vars:
     _common_restart: true

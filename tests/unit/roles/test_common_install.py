@@ -21,20 +21,24 @@ TAKEN = """dpkg: error processing archive mesos.deb (--unpack):
 @pytest.mark.parametrize(
     ("source", "cause", "remedy"),
     [
-        ({}, TAKEN.splitlines()[-1].strip(), "Run `apt-get remove mine` there, and run the same command again."),
+        (
+            {},
+            TAKEN.splitlines()[-1].strip(),
+            "Run `apt-get remove mine` on the machine, and run the same command again.",
+        ),
         (
             {"deb": "/nowhere/mesos.deb", "checksum": "sha256:12"},
             "Could not find or access '/nowhere/mesos.deb'",
-            "Set mesos_master_package_source to where the package is",
+            "Set mesos_master_package_source to a source that has the package",
         ),
     ],
 )
 def test_the_remedy_is_for_the_cause(tmp_path, source, cause, remedy):
     said = install(tmp_path, "echo 'mesos ii  1'", f"cat <<'END'\n{TAKEN}\nEND\nexit 100", source)
-    last = said.partition("Fail with the cause and the remedy: mesos")[2]
+    last = said.partition("Report the installation failure: mesos")[2]
     assert cause in last, said
     assert remedy in last
-    assert ("package_source to where" in last) == ("package_source to where" in remedy)
+    assert ("package_source to a source" in last) == ("package_source to a source" in remedy)
 
 
 def test_a_package_of_another_name_waits_for_the_member_s_turn(tmp_path):

@@ -43,5 +43,5 @@ def test_its_log_is_shown(tmp_path, restart):
     )
     assert done.returncode == 2, done.stdout + done.stderr
     said = " ".join(done.stdout.replace("\\n", " ").split())
-    assert "localhost: systemd could not start the test. x.service does not run" in said
-    assert "Last lines of its log: No such directory: /srv/mesos" in said
+    assert "localhost: systemd could not start the test. x.service is not running" in said
+    assert "Last log lines: No such directory: /srv/mesos" in said

@@ -94,7 +94,7 @@ def test_names_go_from_the_controller_whatever_the_switch_says(play, etc_hosts):
 def test_names_go_from_the_controller_when_the_inventory_is_empty(play, etc_hosts, machines):
     etc_hosts.write_bytes(BEFORE + block("198.51.100.2\tzk2\n"))
     _counts, said = play("hosts_controller", machines, succeeds=False, hosts_manage_controller=True)
-    assert "hosts_entries: there are no hosts: the group is empty or missing" in said
+    assert "hosts_entries: no hosts given: the group is empty or does not exist" in said
     assert etc_hosts.read_bytes() == BEFORE + block("198.51.100.2\tzk2\n")
     counts, _said = play("hosts_absent", machines)
     assert counts == {"localhost": 1}
@@ -118,7 +118,7 @@ def test_the_controller_takes_no_block_without_a_name_of_its_own(play, etc_hosts
     _counts, said = play(
         "hosts_controller", machines, succeeds=False, hosts_manage_controller=True, hosts_block="example"
     )
-    assert "this cluster has no name of its own. Set aurora_cluster_name or hosts_block" in said
+    assert "hold entries for several clusters. Set aurora_cluster_name or hosts_block" in said
     assert etc_hosts.read_bytes() == BEFORE
     play(
         "hosts_controller", machines, hosts_manage_controller=True, hosts_block="example", aurora_cluster_name="example"
@@ -129,7 +129,9 @@ def test_the_controller_takes_no_block_without_a_name_of_its_own(play, etc_hosts
 def test_two_inventories_that_share_a_block_are_told(play, etc_hosts):
     play("hosts_controller", {"zk2": ZK2}, hosts_manage_controller=True)
     _counts, said = play("hosts_controller", {"other": ZK2}, hosts_manage_controller=True)
-    assert "none of the former names in the block 't' is among the entries: zk2 (198.51.100.2). If another" in said
+    assert (
+        "all previous names in the block 't' are being replaced: zk2 (198.51.100.2). If they came from another" in said
+    )
     assert etc_hosts.read_bytes() == BEFORE + block("198.51.100.2\tother\n")
 
 
@@ -139,16 +141,16 @@ def test_two_inventories_that_share_a_block_are_told(play, etc_hosts):
         ("10.0.0.300", "n2: cluster_address is '10.0.0.300': '10.0.0.300' is not an IPv4 or IPv6 address"),
         (
             "{{ backend_ipp }}",
-            "n2: cluster_address is set to a template that has no value ('backend_ipp' is undefined)",
+            "n2: cluster_address is set to a template that cannot be evaluated ('backend_ipp' is undefined)",
         ),
         (
             ["{{ backend_ipp }}"],
-            "n2: cluster_address is set to a template that has no value ('backend_ipp' is undefined)",
+            "n2: cluster_address is set to a template that cannot be evaluated ('backend_ipp' is undefined)",
         ),
-        ("{{ [1].foo.bar }}", "n2: cluster_address is set to a template that has no value"),
-        ("{{ 'x' | no_such_filter }}", "n2: cluster_address is set to a template that has no value"),
-        ("127.0.0.1", "n2: cluster_address is '127.0.0.1': no other machine reaches it at a loopback address"),
-        (None, "n2: cluster_address is None: that is not an address"),
+        ("{{ [1].foo.bar }}", "n2: cluster_address is set to a template that cannot be evaluated"),
+        ("{{ 'x' | no_such_filter }}", "n2: cluster_address is set to a template that cannot be evaluated"),
+        ("127.0.0.1", "n2: cluster_address is '127.0.0.1': other machines cannot reach a loopback address"),
+        (None, "n2: cluster_address is None: not an IP address"),
     ],
 )
 def test_a_wrong_address_stops_the_playbook_before_anything_is_written(play, etc_hosts, address, told):
@@ -166,8 +168,8 @@ def test_a_run_that_changes_nothing_asks_each_machine_once(play, etc_hosts):
     _counts, said = play("hosts", {"zk1": ZK1})
     tasks = re.findall(r"TASK \[aurora\.cluster\.hosts : ([^]]*)\] \*+ (\w+)", said)
     assert [task for task in tasks if "arg spec" not in task[0]] == [
-        ("Compose the hosts file's entries, once for all machines", "ok"),
-        ("Keep the cluster's names in the hosts file", "ok"),
+        ("Generate the hosts file entries once for all machines", "ok"),
+        ("Manage the cluster's entries in the hosts file", "ok"),
     ]
 
 
@@ -207,8 +209,10 @@ def test_machines_are_asked_for_each_other_s_names(play, etc_hosts):
     _counts, said = play(
         "preflight", machines, "--skip-tags", "preflight_inventory", succeeds=False, hosts_manage=False
     )
-    assert "host zk1: its own name resolves to 127.0.1.1 there, where no other machine reaches its daemons" in said
-    assert "host zk2: its own name resolves to 198.51.100.2 there, which no interface of the machine has" in said
+    assert (
+        "host zk1: the machine resolves its own name to 127.0.1.1, so other machines cannot reach its daemons" in said
+    )
+    assert "host zk2: the machine resolves its own name to 198.51.100.2, which is not assigned to any interface" in said
 
 
 def test_machines_are_asked_for_a_name_that_hosts_files_leave_out(play, etc_hosts):
@@ -218,8 +222,8 @@ def test_machines_are_asked_for_a_name_that_hosts_files_leave_out(play, etc_host
     _counts, said = play(
         "preflight", machines, "--skip-tags", "preflight_inventory", succeeds=False, hosts_on_missing="warn"
     )
-    assert "host zk2: its own name resolves to 198.51.100.2 there, which no interface of the machine has" in said
-    assert "finds no IPv4 address" not in said
+    assert "host zk2: the machine resolves its own name to 198.51.100.2, which is not assigned to any interface" in said
+    assert "to an IPv4 address, and" not in said
 
 
 def test_a_new_machine_is_made_known_to_those_that_limit_leaves_out(play, etc_hosts, tmp_path):

@@ -46,10 +46,13 @@ def test_own_bridge_is_no_overlap():
 @pytest.mark.parametrize(
     ("change", "told"),
     [
-        ({"bridge": "ac-blue"}, "10.175.38.0/24 of interface ac-dev; set another instances_local_subnet"),
-        ({"subnet": "192.0.2"}, "192.0.2.0/24 of interface eth0; set another instances_local_subnet"),
-        ({"subnet": "10.65.3"}, "10.64.0.0/10 of interface tun0; set another instances_local_subnet"),
-        ({"cache": "10.64.0.9"}, "10.64.0.0/10 of interface tun0; set another instances_local_cache_address"),
+        ({"bridge": "ac-blue"}, "10.175.38.0/24 on interface ac-dev; set instances_local_subnet to a different value"),
+        ({"subnet": "192.0.2"}, "192.0.2.0/24 on interface eth0; set instances_local_subnet to a different value"),
+        ({"subnet": "10.65.3"}, "10.64.0.0/10 on interface tun0; set instances_local_subnet to a different value"),
+        (
+            {"cache": "10.64.0.9"},
+            "10.64.0.0/10 on interface tun0; set instances_local_cache_address to a different value",
+        ),
     ],
 )
 def test_an_overlap_names_network_interface_and_variable(change, told):
@@ -69,15 +72,15 @@ def test_good_machines_have_no_problem():
 @pytest.mark.parametrize(
     ("machines", "told"),
     [
-        ([], "the group aurora_cluster has no hosts"),
-        ([host(number=None)], "box: instances_local_number is None"),
-        ([host(number=1)], "box: instances_local_number is 1"),
-        ([host(number=255)], "box: instances_local_number is 255"),
-        ([host(), host(name="other")], "other: instances_local_number 2 is also that of box"),
-        ([host(memory="lots")], "box: instances_local_memory is 'lots'"),
-        ([host(memory=1024)], "box: instances_local_memory is 1024"),
-        ([host(cpus=0)], "box: instances_local_cpus is 0"),
-        ([host(name="Box_")], "Box_: a machine's name"),
+        ([], "the aurora_cluster group has no hosts"),
+        ([host(number=None)], "box: invalid instances_local_number None"),
+        ([host(number=1)], "box: invalid instances_local_number 1"),
+        ([host(number=255)], "box: invalid instances_local_number 255"),
+        ([host(), host(name="other")], "other: instances_local_number 2 is already used by box"),
+        ([host(memory="lots")], "box: invalid instances_local_memory 'lots'"),
+        ([host(memory=1024)], "box: invalid instances_local_memory 1024"),
+        ([host(cpus=0)], "box: invalid instances_local_cpus 0"),
+        ([host(name="Box_")], "Box_: invalid machine name"),
     ],
 )
 def test_a_bad_machine_is_named_with_its_variable(machines, told):
@@ -102,7 +105,9 @@ def test_existing_machines(tmp_path):
     assert [problem.split()[0] for problem in problems] == ["lost:", "other"]
     assert extra == ["extra"]
     (tmp_path / "machines/extra/process.json").write_text('{"command": ["run", "--address=10.0.0.5"]}')
-    assert check_host.existing_machines(wish)[0][-1].startswith("new is new and has the address of extra, which is no")
+    assert check_host.existing_machines(wish)[0][-1].startswith(
+        "new is new but has the same address as extra, an existing"
+    )
 
 
 def test_a_user_without_rights_is_told_before_anything_else():
@@ -116,7 +121,7 @@ def test_a_user_without_rights_is_told_before_anything_else():
     )
     assert json.loads(nobody.stdout)["problems"] == [
         "you are not root; run the playbook as root",
-        "the group aurora_cluster has no hosts",
+        "the aurora_cluster group has no hosts",
     ]
 
 
@@ -184,7 +189,8 @@ def test_a_machine_that_stays_away_is_shown_with_its_console(tmp_path):
     assert problem.startswith("one (127.0.70.2) is not ready: ")
     assert "Failed to mount the disk." in problem
     assert (
-        "If you need no data on the machines of this set, you can also create all of them again: destroy.yml" in problem
+        "If you do not need the data on any machine in this set, you can also recreate the set: run destroy.yml"
+        in problem
     )
 
 
@@ -209,7 +215,7 @@ def test_the_time_limit_of_a_path_says_nothing_about_the_boot(tmp_path, monkeypa
 
     monkeypatch.setattr(wait_machines.subprocess, "run", late)
     question = wait_machines.REACHES.format("127.0.70.2", 22)
-    assert wait_machines.ask(tmp_path, "new", question, time.monotonic() + 1) == "it does not answer in time"
+    assert wait_machines.ask(tmp_path, "new", question, time.monotonic() + 1) == "timed out waiting for a response"
 
 
 def test_the_remedy_follows_the_reason():
@@ -249,7 +255,7 @@ def test_a_machine_that_was_upgraded_runs_its_new_release(tmp_path):
     (home / "image").symlink_to(image)
     wish = {"directory": str(tmp_path), "machines": [host(release="trixie", address="10.0.0.2")]}
     [problem] = check_host.existing_machines(wish)[0]
-    assert problem.startswith("box runs bookworm, and its instances_local_release is trixie")
+    assert problem.startswith("box runs bookworm, but its instances_local_release is trixie")
     (home / "upper/usr/lib/os-release").write_text('VERSION_CODENAME=trixie\nVERSION_ID="13"\n')
     assert check_host.existing_machines(wish)[0] == []
     # Its command stays, because with another one it would restart.

@@ -116,13 +116,13 @@ def test_version_1_does_too(tmp_path):
 def test_a_missing_controller_is_a_note(tmp_path):
     problems, notes = check_host.cgroup_state(version_2(tmp_path, "cpu io pids\n"), False)
     assert problems == []
-    assert notes == ["this kernel offers no memory controller, so instances_local_memory is not enforced"]
+    assert notes == ["this kernel has no memory cgroup controller, so instances_local_memory is not enforced"]
 
 
 def test_a_limit_that_the_kernel_was_built_without_is_a_note(tmp_path, kernel):
     kernel.add("cpu.max")
     _problems, notes = check_host.cgroup_state(version_2(tmp_path / "2", "cpu memory\n"), False)
-    said = "cpu.max cannot be set below {} (No such file or directory), so instances_local_cpus is not enforced"
+    said = "cannot set cpu.max under {} (No such file or directory), so instances_local_cpus is not enforced"
     assert notes == [said.format(tmp_path / "2")]
 
     version_1(tmp_path / "1/systemd")
@@ -137,7 +137,7 @@ def test_a_controller_of_version_2_does_beside_version_1(tmp_path):
     version_1(tmp_path / "systemd")
     version_1(tmp_path / "cpu", "cpu.cfs_quota_us")
     assert check_host.cgroup_state(tmp_path, False)[1] == [
-        "this kernel offers no memory controller, so instances_local_memory is not enforced"
+        "this kernel has no memory cgroup controller, so instances_local_memory is not enforced"
     ]
     version_2(tmp_path / "unified", "memory\n")
     assert check_host.cgroup_state(tmp_path, False) == ([], [])
@@ -145,7 +145,7 @@ def test_a_controller_of_version_2_does_beside_version_1(tmp_path):
 
 @pytest.mark.usefixtures("kernel")
 def test_a_container_whose_processes_are_in_its_root_is_told_so(tmp_path):
-    reason = f"the cgroup {tmp_path} holds processes, as it does in a container, so instances_local_"
+    reason = f"cgroup {tmp_path} contains processes (typical in a container), so instances_local_"
     problems, notes = check_host.cgroup_state(containers_root(tmp_path, "1\n17\n"), False)
     assert problems == []
     assert notes == [f"{reason}cpus is not enforced", f"{reason}memory is not enforced"]
@@ -251,7 +251,9 @@ def test_a_container_whose_processes_are_in_its_root_still_runs_machines(tmp_pat
     tree = containers_root(tmp_path, "1\n17\n")
     enter({"": tree})
     assert read(tree, "cgroup.procs", "cgroup.controllers") == [PID, ""]
-    assert capfd.readouterr().err == f"machine: {tree} holds processes, so no cgroup below it can be limited\n"
+    assert (
+        capfd.readouterr().err == f"machine: {tree} contains processes, so limits cannot be set on its child cgroups\n"
+    )
 
 
 def test_what_systemd_did_for_the_unit_stays(tmp_path, enter):

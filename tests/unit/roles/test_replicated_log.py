@@ -15,7 +15,7 @@ from run_ansible import run_ansible
 pytestmark = pytest.mark.ansible
 
 ROOT = Path(__file__).parents[3]
-REFUSAL = "2 schedulers must have it (aurora_scheduler_log_quorum_size), but only 1 of"
+REFUSAL = "a quorum of 2 (aurora_scheduler_log_quorum_size), but the log exists on only 1 of"
 
 
 def said(directory: Path, turn: str, *arguments: str) -> str:
@@ -53,7 +53,7 @@ def said(directory: Path, turn: str, *arguments: str) -> str:
 def test_a_log_that_would_have_been_copied_is_not_missed(tmp_path, turn, refused):
     """`resize --check` from one member to three told people to restore a backup, on a cluster that was well."""
     found = said(tmp_path, turn)
-    assert "Create the directory of the replicated log" in found or refused, found
+    assert "Create the replicated log directory" in found or refused, found
     assert (REFUSAL in found) == refused, found
     assert "Restore the logs" not in found
 

@@ -184,11 +184,11 @@ def test_a_login_to_a_repository_is_for_root_alone():
     given["_common_package_source"] = {"url": LOGIN}
     templar = Templar(DataLoader(), variables=given)
     tasks = {task["name"]: task for task in block["block"]}
-    login = tasks["Write apt's login for the repository"]
+    login = tasks["Write the apt credentials for the repository"]
     file = {name: templar.template(trust_as_template(text)) for name, text in login["ansible.builtin.copy"].items()}
     assert file["content"] == "machine https://apt.example.org/mesos/\nlogin ann\npassword s@cret\n"
     assert (file["mode"], login["no_log"]) == ("0600", True)
-    former = tasks["Remove the repository's entry of an earlier release"]
+    former = tasks["Remove the repository entry left by an earlier release"]
     name = templar.template(trust_as_template(former["ansible.builtin.deb822_repository"]["name"]))
     assert (name, former["no_log"]) == ("ann-s-40cret-apt-example-org-mesos-", True)
     source = tasks["Add the repository"]["ansible.builtin.deb822_repository"]

@@ -38,4 +38,4 @@ def test_nginx_is_not_left_masked(tmp_path):
         cwd=ROOT,
         env={**os.environ, "ANSIBLE_NOCOLOR": "1", "PATH": f"{tmp_path}:{os.environ['PATH']}"},
     )
-    assert re.search(r"nginx's own unit\] \*+\nchanged: \[here\]", result.stdout), result.stdout + result.stderr
+    assert re.search(r"Unmask nginx[.]service\] \*+\nchanged: \[here\]", result.stdout), result.stdout + result.stderr
