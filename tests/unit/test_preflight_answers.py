@@ -26,7 +26,7 @@ def test_machines_that_do_not_answer_are_all_named(preflight):
     assert len(lines) == len(COMPONENTS)
     for number, group in enumerate(COMPONENTS, start=11):
         (line,) = [line for line in lines if line.startswith(f"host {group.replace('_', '-')}: ")]
-        assert f"does not answer at 127.0.0.{number} (ansible_host)" in line
+        assert f"unreachable at 127.0.0.{number} (" in line
 
 
 def test_an_inventory_of_names_that_are_in_dns(preflight):
@@ -36,7 +36,7 @@ def test_an_inventory_of_names_that_are_in_dns(preflight):
 
     only_inventory = ("--skip-tags", "preflight_machines")
     (line,) = problems_in(preflight(change, *only_inventory))
-    assert line.startswith("all 5 hosts: has no address")
+    assert line.startswith("all 5 hosts: no address is configured")
     result = preflight(change, *only_inventory, "-e", "hosts_manage=false")
     assert result.returncode == 0, result.stdout + result.stderr
 
@@ -47,10 +47,12 @@ def test_a_machine_without_an_address_may_be_left_out_with_a_warning(preflight):
 
     only_inventory = ("--skip-tags", "preflight_machines")
     (line,) = problems_in(preflight(change, *only_inventory))
-    assert line.startswith("host devtools: has no address")
+    assert line.startswith("host devtools: no address is configured")
     result = preflight(change, *only_inventory, "-e", "hosts_on_missing=warn")
     assert result.returncode == 0, result.stdout + result.stderr
-    assert "devtools: has no address, so the hosts files leave it out" in " ".join(result.stderr.split())
+    assert "devtools: no address is configured, so the host is omitted from the hosts files" in " ".join(
+        result.stderr.split()
+    )
 
 
 LOCAL = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
@@ -81,7 +83,7 @@ def test_one_silent_machine_stops_the_run_for_all(preflight, tmp_path):
         lines = problems_in(preflight(change, playbook=str(playbook)))
     # This computer may not be what a machine should be, and says so for the others.
     (line,) = [line for line in lines if line.startswith("host mesos-slave: ")]
-    assert line.startswith("host mesos-slave: does not answer at 127.0.0.13 (ansible_host)")
+    assert line.startswith("host mesos-slave: unreachable at 127.0.0.13 (")
     assert not (tmp_path / "change").exists()
 
 
@@ -98,9 +100,9 @@ def test_a_taken_port_is_named_with_its_holder(preflight):
 
         lines = problems_in(preflight(change))
     (line,) = [line for line in lines if "mesos_master_port" in line]
-    assert line.startswith(f"host mesos-master: port {port} (mesos_master_port) is held by ")
+    assert line.startswith(f"host mesos-master: port {port} (mesos_master_port) is already in use by ")
     assert f"(pid {os.getpid()}, " in line
-    assert line.endswith("stop it, or set mesos_master_port")
+    assert line.endswith("stop that process, or change mesos_master_port")
 
 
 @pytest.mark.parametrize(
@@ -108,9 +110,9 @@ def test_a_taken_port_is_named_with_its_holder(preflight):
     [
         (
             "echo 'sudo: a password is required' >&2; exit 1",
-            "(sudo: a password is required): give the password of sudo",
+            "(sudo: a password is required): provide the sudo password",
         ),
-        ("exec no-such-sudo", "not found): install sudo, or let Ansible log in as root"),
+        ("exec no-such-sudo", "not found): install sudo, or log in as root"),
     ],
     ids=["no password", "no sudo"],
 )
@@ -127,7 +129,7 @@ def test_a_machine_where_tasks_cannot_become_root_is_named(preflight, tmp_path, 
 
     lines = problems_in(preflight(change))
     (line,) = [line for line in lines if line.startswith("host devtools: ")]
-    assert line.startswith("host devtools: tasks cannot become root there (")
+    assert line.startswith("host devtools: cannot become root (")
     assert said in line
 
 
@@ -138,8 +140,8 @@ def test_the_interpreter_that_the_inventory_names_is_the_one_that_counts(preflig
 
     lines = problems_in(preflight(change))
     assert lines == [
-        "all 5 hosts: has no working Python (The module interpreter '/no/such/python' was not found.): install the package "
-        "python3, or set ansible_python_interpreter to it"
+        "all 5 hosts: no working Python found (The module interpreter '/no/such/python' was not found.): install the python3 "
+        "package, or set ansible_python_interpreter to a working interpreter"
     ]
 
 
@@ -166,7 +168,7 @@ def test_a_directory_without_room_is_named(preflight, tmp_path):
 
     (line,) = [line for line in problems_in(preflight(change)) if "zookeeper_data_dir" in line]
     assert line.startswith(
-        "host zookeeper: zookeeper_data_dir is /proc/zookeeper, and the file system of /proc has 0 MiB left"
+        "host zookeeper: zookeeper_data_dir (/proc/zookeeper): the file system containing /proc has only 0 MiB free"
     )
 
 
@@ -177,4 +179,4 @@ def test_an_address_that_the_machine_has_not_is_named(preflight):
         groups["mesos_slave"]["hosts"]["mesos-slave"]["cluster_address"] = "198.51.100.77"
 
     (line,) = [line for line in problems_in(preflight(change)) if "198.51.100.77" in line]
-    assert line.startswith("host mesos-slave: cluster_address is 198.51.100.77, which no interface of the machine has")
+    assert line.startswith("host mesos-slave: cluster_address (198.51.100.77) is not assigned to any interface")

@@ -63,7 +63,7 @@ def test_what_is_the_user_s_own_passes_with_a_warning(checked):
     assert found.problems == []
     said = " ".join(found.warnings)
     for name in ("zookeeper_exporter_port", "hosts_allow", "devtools_users"):
-        assert f"host zookeeper: {name} is not a variable of the role" in said
+        assert f"host zookeeper: {name} is not a variable of the {name.partition('_')[0]} role" in said
     assert "rack" not in said
 
 
@@ -106,7 +106,7 @@ def test_an_inventory_with_the_words_of_0_1_0_passes(checked):
     found = checked(change)
     assert found.problems == []
     said = " ".join(found.warnings)
-    assert "the variable common_package_directory is now called _common_package_directory" in said
+    assert "the variable common_package_directory has been renamed to _common_package_directory" in said
 
 
 @pytest.fixture
@@ -132,8 +132,8 @@ def test_an_encrypted_variable_without_a_password_is_named_with_the_option(
         f"      hosts: {{{group.replace('_', '-')}: {{{variable}: '{{{{ the_secret }}}}'}}}}\n"
     )
     (line,) = check(monkeypatch, file).problems
-    assert line.startswith(f"host {group.replace('_', '-')}: the_secret is encrypted, and no password decrypts it (")
-    assert line.endswith("give the right password with --ask-vault-pass or --vault-password-file")
+    assert line.startswith(f"host {group.replace('_', '-')}: cannot decrypt the_secret (")
+    assert line.endswith("provide the correct vault password with --ask-vault-pass or --vault-password-file")
     found = check(monkeypatch, file, "--vault-password-file", str(password))
     assert found.problems == []
     assert "hush" not in str(found.warnings)
@@ -143,7 +143,7 @@ def test_an_encrypted_variable_without_a_password_is_named_with_the_option(
 def test_a_tag_that_nothing_has_is_refused(checked, option):
     (line,) = checked(None, option, "preflight_machine", playbook="site.yml").problems
     assert line.startswith(
-        f"{option} preflight_machine: no play and no task has this tag: did you mean preflight_machines?"
+        f"{option} preflight_machine: no play or task has this tag: did you mean preflight_machines?"
     )
 
 
@@ -307,10 +307,12 @@ def address_without_value(groups):
 @pytest.mark.parametrize(
     ("change", "said"),
     [
-        (address_without_value, ["host zookeeper: ansible_host is set to a template that has no value", "'the_rack'"]),
+        (address_without_value, ["host zookeeper: cannot evaluate ansible_host", "'the_rack'"]),
         (
             fact_that_nobody_gathers,
-            ["host mesos-slave: mesos_slave_attributes refers to ansible_facts, and no play here"],
+            [
+                "host mesos-slave: mesos_slave_attributes refers to ansible_facts, but this collection does not gather facts"
+            ],
         ),
         (hyphen_in_a_group, ["group mesos-master is not used by this collection: did you mean mesos_master?"]),
         (
@@ -320,37 +322,48 @@ def address_without_value(groups):
         (
             port_composed_from_a_default,
             [
-                "host zookeeper: zookeeper_client_port refers to zookeeper_peer_port, which only its role",
-                "write the value",
+                "host zookeeper: zookeeper_client_port is also read by other machines, so it cannot refer to zookeeper_peer_port",
+                "use a literal value",
             ],
         ),
         (
             misspelt_reference_in_a_source,
             ["host devtools: devtools_package_source refers to pakages", "did you mean packages?"],
         ),
-        (misspelt_group, ["host devtools: devtools_zk is set to a template that has no value", "'zookeepr'"]),
+        (misspelt_group, ["host devtools: cannot evaluate devtools_zk", "'zookeepr'"]),
         (misspelt_prefix, ["host zookeeper: zookeper_client_port", "did you mean zookeeper_client_port?"]),
         (misspelt_variable_of_machines, ["host mesos-slave: hosts_alias", "did you mean hosts_aliases?"]),
-        (another_path_for_agents, ["must use the same path", "/mesos-prod by mesos_slave_master (mesos-slave)"]),
-        (ipv6_alone, ["host mesos-slave: cluster_address is fd00::3, and Mesos and Aurora use only IPv4"]),
-        (no_masters, ["group mesos_master is empty, and mesos_slave and aurora_scheduler need it"]),
-        (two_masters, ["group mesos_master: has 2 members (mesos-master, mesos-master2)"]),
-        (one_address, ["hosts mesos-master and mesos-slave have the same address, 192.0.2.12", "cluster_address"]),
+        (
+            another_path_for_agents,
+            ["must use the same ZooKeeper path", "/mesos-prod in mesos_slave_master on mesos-slave)"],
+        ),
+        (
+            ipv6_alone,
+            ["host mesos-slave: cluster_address (fd00::3) has no IPv4 address, but Mesos and Aurora support only IPv4"],
+        ),
+        (no_masters, ["group mesos_master is empty, but is required by mesos_slave, aurora_scheduler"]),
+        (two_masters, ["group mesos_master has 2 members (mesos-master, mesos-master2)"]),
+        (one_address, ["hosts mesos-master and mesos-slave have the same address (192.0.2.12)", "cluster_address"]),
         (three_zookeepers, ["host zookeeper: zookeeper_id is not set"]),
         (
             wrong_checksum,
-            ["host mesos-master: mesos_master_package_source.checksum does not match", "LICENSE has sha256:"],
+            ["host mesos-master: mesos_master_package_source.checksum does not match", "LICENSE has checksum sha256:"],
         ),
         (
             state_in_an_archive,
-            ["host mesos-master: mesos_master_work_dir is /opt/mesos/master, which lies in /opt/mesos"],
+            [
+                "host mesos-master: mesos_master_work_dir (/opt/mesos/master) is inside mesos_master_archive_directory (/opt/mesos)"
+            ],
         ),
-        (unknown_flag, ["host mesos-master: mesos_master_options: 'qourum' is not a flag", "did you mean quorum?"]),
+        (
+            unknown_flag,
+            ["host mesos-master: mesos_master_options: 'qourum' is not a known flag", "did you mean quorum?"],
+        ),
         (
             unknown_variable,
             ["host mesos-master: mesos_master_quorm is not a variable", "did you mean mesos_master_quorum?"],
         ),
-        (wrong_type, ["host aurora-scheduler: aurora_scheduler_http_port: ", "whole number"]),
+        (wrong_type, ["host aurora-scheduler: aurora_scheduler_http_port: ", "must be an integer"]),
     ],
     ids=lambda value: getattr(value, "__name__", ""),
 )
@@ -371,7 +384,7 @@ def test_all_problems_are_told_at_once(preflight):
 
 def test_the_whole_inventory_counts_under_limit(checked):
     (line,) = checked(two_masters, "--limit", "devtools").problems
-    assert "group mesos_master: has 2 members" in line
+    assert "group mesos_master has 2 members" in line
 
 
 def test_versions_on_the_command_line_are_for_the_machines_of_the_run(checked):
@@ -380,9 +393,7 @@ def test_versions_on_the_command_line_are_for_the_machines_of_the_run(checked):
 
     older = ("-e", "mesos_slave_package_version=1.10.0-2")
     (line,) = checked(change, *older).problems
-    assert line.startswith(
-        "host mesos-master: mesos cannot be installed in two versions (mesos_master_package_version: "
-    )
+    assert line.startswith("host mesos-master: cannot install two versions of mesos (mesos_master_package_version: ")
     assert checked(change, *older, "--limit", "mesos-slave").problems == []
 
 
@@ -392,4 +403,8 @@ def test_an_inventory_without_the_cluster_is_an_error(tmp_path):
     result = run_ansible(
         ["ansible-playbook", "-i", str(tmp_path / "inventory.yml"), "playbooks/preflight.yml"], cwd=ROOT
     )
-    assert [line for line in problems_in(result) if "no component has a host: put hosts into the groups" in line]
+    assert [
+        line
+        for line in problems_in(result)
+        if "all component groups are empty or missing: add hosts to the groups" in line
+    ]

@@ -11,17 +11,17 @@ mesos_slave_resources: {CPUS: 4, ram: 8192}
 mesos_slave_options: {switch_user: "True", strict: "no"}
 """
 SAID = [
-    "host mesos-slave: mesos_slave_attributes: rack is 1.10, which Ansible reads as 1.1: put it in quotes, "
-    "and a letter before it, as in 'r1.10', because Mesos reads it as 1.1 too",
+    "host mesos-slave: mesos_slave_attributes: rack is 1.10, which Ansible reads as 1.1: put it in quotes "
+    "and prefix it with a letter, as in 'r1.10', because Mesos would otherwise read it as 1.1",
     "host mesos-slave: mesos_slave_attributes: ssd is yes, which Ansible reads as true: put it in quotes",
-    "host mesos-slave: mesos_slave_attributes: id is 00123, which Ansible reads as 83: put it in quotes, "
-    "and a letter before it, as in 'r00123', because Mesos reads it as 123 too",
+    "host mesos-slave: mesos_slave_attributes: id is 00123, which Ansible reads as 83: put it in quotes "
+    "and prefix it with a letter, as in 'r00123', because Mesos would otherwise read it as 123",
     "host mesos-slave: mesos_slave_attributes: window is 12:30, which Ansible reads as 750: put it in quotes",
-    "host mesos-slave: mesos_slave_resources: CPUS is not a resource that Mesos knows, so the agent would offer all the cpus that the machine has: "
-    "write cpus, or set cpus too",
-    "host mesos-slave: mesos_slave_resources: ram is not a resource that Mesos knows, so the agent would offer all the mem that the machine has: "
-    "write mem, or set mem too",
-    "host mesos-slave: mesos_slave_options: strict is no: write true or false",
+    "host mesos-slave: mesos_slave_resources: CPUS is not a standard Mesos resource, so 'cpus' would default to the machine's full capacity: "
+    "rename it to cpus, or set cpus as well",
+    "host mesos-slave: mesos_slave_resources: ram is not a standard Mesos resource, so 'mem' would default to the machine's full capacity: "
+    "rename it to mem, or set mem as well",
+    "host mesos-slave: mesos_slave_options: invalid value 'no' for strict: expected true or false",
 ]
 
 
@@ -39,7 +39,10 @@ def test_a_quorum_of_all_masters_is_worth_a_warning(checked):
 
     found = checked(change)
     assert found.problems == []
-    assert "mesos_master_quorum is 3 of 3, which survives no failure: leave it out" in " ".join(found.warnings)
+    assert (
+        "mesos_master_quorum requires 3 of 3 members, so the group tolerates no failures: leave it unset"
+        in " ".join(found.warnings)
+    )
 
 
 def test_values_of_other_people_s_roles_are_not_looked_into(checked):

@@ -66,6 +66,8 @@ def test_links_of_a_second_set_lead_there_and_a_set_of_an_earlier_release_keeps_
 def marker() -> str:
     """Return what the role makes in the directory of a new set only."""
     tasks = yaml.safe_load((ROOT / "roles/instances_local/tasks/_cache.yml").read_text())
-    [command] = [task["ansible.builtin.command"] for task in tasks if task["name"] == "Create the set's directory"]
+    [command] = [
+        task["ansible.builtin.command"] for task in tasks if task["name"] == "Create the directory for the machine set"
+    ]
     assert command["creates"] == "{{ instances_local_directory }}/machines"
     return command["argv"][-1].removeprefix("{{ instances_local_directory }}/")

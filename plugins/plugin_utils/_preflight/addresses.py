@@ -52,8 +52,8 @@ def check_addresses(hosts, groups, problems):
         listening = [group for group in DAEMONS if host in groups.get(group, [])]
         if listening and addresses and not wrong and all(":" in address for address in addresses):
             problems.add(
-                "%s is %s, and Mesos and Aurora use only IPv4: set cluster_address to an IPv4 address, or to a list that "
-                "has one" % (name, " and ".join(addresses)),
+                "%s (%s) has no IPv4 address, but Mesos and Aurora support only IPv4: set cluster_address to an IPv4 address, or to a list that "
+                "includes one" % (name, " and ".join(addresses)),
                 host,
             )
         elif not wrong:
@@ -65,14 +65,14 @@ def check_addresses(hosts, groups, problems):
     for address, sharing in homes.items():
         if len(sharing) > 1:
             problems.add(
-                "hosts %s have the same address, %s: give each its own cluster_address (default: ansible_host)"
+                "hosts %s have the same address (%s): set a unique cluster_address (default: ansible_host) on each host"
                 % (" and ".join(dict.fromkeys(sharing)), address)
             )
     shared = {frozenset(sharing) for sharing in homes.values()}
     for (door, port), sharing in doors.items():
         if len(sharing) > 1 and frozenset(sharing) not in shared:
             problems.add(
-                "hosts %s are reached at the same address and port, %s port %s: give each its own ansible_host or ansible_port"
+                "hosts %s have the same connection address (%s port %s): set a different ansible_host or ansible_port on each host"
                 % (" and ".join(sharing), door, port)
             )
 
@@ -84,25 +84,25 @@ def spare_addresses(variables, name, addresses):
     for family, colon in (("IPv4", False), ("IPv6", True)):
         found = dict.fromkeys(address for address in addresses if (":" in address) == colon)
         if len(found) > 1:
-            yield f"{name} has {len(found)} {family} addresses, {' and '.join(found)}: keep the one its peers use"
+            yield f"{name} has {len(found)} {family} addresses ({', '.join(found)}): keep only the address that other machines use"
 
 
 def address_problems(name, value, alone, former=False):
     if isinstance(value, Unresolved):
-        yield f"{name} is set to a template that has no value ({value.reason}): set it to the machine's address"
+        yield f"cannot evaluate {name} ({value.reason}): set it to the machine's address"
     elif not value and former:
-        yield "has no address: ansible_ssh_host is now called ansible_host, rename it"
+        yield "no address is configured: rename the obsolete variable ansible_ssh_host to ansible_host"
     elif not value:
         yield (
-            "has no address: set ansible_host, or cluster_address if its peers use another address. If all names are in DNS, set "
+            "no address is configured: set ansible_host, or cluster_address if other machines use a different address. If all names are in DNS, set "
             "hosts_manage to false instead"
         )
     elif isinstance(value, list) and name == "ansible_host":
-        yield "ansible_host is a list: set it to the one address that Ansible connects to, and cluster_address to the list"
+        yield "ansible_host cannot be a list: set it to the address that Ansible connects to, and put the list in cluster_address"
     else:
         for address in value if isinstance(value, list) else [value]:
             try:
                 machine_address(address, alone)
             except HostsError as error:
-                said = error if repr(address) in str(error) else f"{address}, and {error}"
-                yield f"{name}: {said}; set cluster_address to the address at which its peers reach it"
+                said = error if repr(address) in str(error) else f"cannot use {address}: {error}"
+                yield f"{name}: {said}; set cluster_address to the address that other machines use to reach this one"

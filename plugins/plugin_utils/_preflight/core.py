@@ -21,6 +21,6 @@ def core_problem(version=__version__, collection=COLLECTION):
         return None
     floor = ".".join(map(str, numbers(wanted)))
     return (
-        f"ansible-core is {version} here, and this collection needs {floor} or later: `python3 -m venv ~/ansible && "
-        f"~/ansible/bin/pip install 'ansible-core>={floor}'` makes ~/ansible/bin/ansible-playbook, next to the system's own"
+        f"This collection requires ansible-core {floor} or later, but found {version}. To install a newer version alongside it, run "
+        f"`python3 -m venv ~/ansible && ~/ansible/bin/pip install 'ansible-core>={floor}'`, then use ~/ansible/bin/ansible-playbook"
     )

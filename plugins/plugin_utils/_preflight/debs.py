@@ -35,7 +35,7 @@ def members(stream):
         try:
             name, size = header[:16].decode("ascii").rstrip(" /"), int(header[48:58])
         except ValueError:
-            raise BadPackage("its members cannot be read") from None
+            raise BadPackage("invalid ar member header") from None
         start = stream.tell()
         yield name, size
         stream.seek(start + size + size % 2)
@@ -45,7 +45,7 @@ def control_text(path):
     """Return the text of the control file in a package, or None where its compression is unknown here."""
     with open(path, "rb") as stream:
         if stream.read(len(MAGIC)) != MAGIC:
-            raise BadPackage("it is no ar archive")
+            raise BadPackage("not an ar archive")
         for name, size in members(stream):
             if name.startswith("control.tar"):
                 if name.endswith(".zst"):
@@ -55,8 +55,8 @@ def control_text(path):
                         found = [entry for entry in archive if entry.name in ("control", "./control")]
                         return archive.extractfile(found[0]).read().decode(errors="replace") if found else ""
                 except (tarfile.TarError, EOFError, OSError) as error:
-                    raise BadPackage(f"its {name} cannot be read: {error}") from None
-    raise BadPackage("it has no control.tar")
+                    raise BadPackage(f"cannot read {name}: {error}") from None
+    raise BadPackage("control.tar is missing")
 
 
 def control_by_dpkg(path):
@@ -64,7 +64,7 @@ def control_by_dpkg(path):
         return None
     result = subprocess.run(["dpkg-deb", "--field", path], check=False, capture_output=True, text=True)
     if result.returncode:
-        raise BadPackage(result.stderr.strip() or "dpkg-deb cannot read it")
+        raise BadPackage(result.stderr.strip() or "dpkg-deb cannot read the file")
     return result.stdout
 
 
@@ -76,5 +76,5 @@ def package_of(path: str) -> Package | None:
         return None
     fields = dict(re.findall(r"^(Package|Version): *(\S+)", text, re.MULTILINE))
     if len(fields) != 2:
-        raise BadPackage("its control file names no package and version")
+        raise BadPackage("the control file lacks a Package or Version field")
     return Package(fields["Package"], fields["Version"])

@@ -41,7 +41,7 @@ def check_passed_over(hosts: Mapping[str, Mapping], groups: Mapping[str, list[st
                 options = hosts[host].get(variable)
                 for name in options if isinstance(options, Mapping) else ():
                     if wanted := meant(str(name), names, variable == PLUG_INS):
-                        more = " (settings of plug-ins go into zookeeper_java_options, as -Dzookeeper.NAME=VALUE)"
+                        more = " (put plugin settings in zookeeper_java_options as -Dzookeeper.NAME=VALUE)"
                         problems.add(
                             f"{variable}: {name} has no effect: did you mean {wanted}?{more if variable == PLUG_INS else ''}",
                             host,
@@ -54,7 +54,7 @@ def check_reconfiguration(hosts: Mapping[str, Mapping], groups: Mapping[str, lis
         options = hosts[host].get("zookeeper_options")
         if isinstance(options, Mapping) and boolean(options.get("reconfigEnabled", False), strict=False):
             problems.add(
-                "zookeeper_options: reconfigEnabled keeps a member from starting, because it would write its own settings: leave it out, and "
-                "change the members with aurora.cluster.resize",
+                "zookeeper_options: reconfigEnabled prevents ZooKeeper from starting, because it would try to rewrite its own configuration: remove it, and "
+                "use aurora.cluster.resize to add or remove members",
                 host,
             )

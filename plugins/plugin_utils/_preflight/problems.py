@@ -54,7 +54,7 @@ class Problems:
 def disagreement(group, variable, values, problems):
     if len(set(values.values())) > 1:
         problems.add(
-            "group %s: its members disagree on %s (%s): set it once for the group"
+            "group %s: members disagree on %s (%s): set one value for the whole group"
             % (group, variable, ", ".join("%s: %s" % item for item in values.items()))
         )
 

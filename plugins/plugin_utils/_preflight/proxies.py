@@ -18,6 +18,6 @@ def check_proxies(hosts: Mapping[str, Mapping], problems: Any) -> None:
             if isinstance(value, str) and value and "no_proxy" not in str(name).lower() and not URL.fullmatch(value):
                 # A password may be in it.
                 problems.add(
-                    f"aurora_cluster_proxy: {name} must be a URL with its scheme, such as http://proxy.example.org:3128",
+                    f"aurora_cluster_proxy: {name} must be a URL that includes the scheme, such as http://proxy.example.org:3128",
                     host,
                 )

@@ -61,18 +61,18 @@ def _problems(resources: Mapping[object, object]) -> Iterator[str]:
         alike = re.match(r"\[" if meant == "ports" else r"\d", str(value))
         if meant and alike and word not in RESOURCES and meant not in known:
             yield (
-                f"{name} is not a resource that Mesos knows, so the agent would offer all the {meant} that the machine has: "
-                f"write {str(name).replace(word, meant)}, or set {meant} too"
+                f"{name} is not a standard Mesos resource, so '{meant}' would default to the machine's full capacity: "
+                f"rename it to {str(name).replace(word, meant)}, or set {meant} as well"
             )
         for first, last in ranges(value) if str(value).startswith("[") else ():
             if first > last:
-                yield f"{name}: {first}-{last} ends before it begins: write {last}-{first}"
+                yield f"{name}: the range {first}-{last} is reversed: use {last}-{first}"
         written = value if isinstance(value, str) else spelling(value)
         if word in ("mem", "disk") and written and THOUSANDS.fullmatch(written):
-            yield f"{name} is {written}, which Mesos reads as {float(written):g} MB: write {written.replace('.', '')}"
+            yield f"{name} is {written}, which Mesos reads as {float(written):g} MB: use {written.replace('.', '')}"
             return
     if 0 < amount(resources, "mem") < LEAST_MEMORY:
-        yield f"mem is {amount(resources, 'mem'):g} MB, and no task runs with less than {LEAST_MEMORY}: write the memory in MB, such as 4096"
+        yield f"mem is {amount(resources, 'mem'):g} MB, but a task needs at least {LEAST_MEMORY} MB: specify the amount in MB, such as 4096"
 
 
 def check_resources(hosts: Mapping[str, Mapping], groups: Mapping[str, list[str]], problems: Any) -> None:
@@ -91,12 +91,12 @@ def check_offered(
     work: Mapping[str, Any] = next((entry for entry in machine["directories"] if entry["path"] == work_dir), {})
     for name, there, what in (
         ("mem", machine["memory_mb"], "memory"),
-        ("disk", work.get("size_mb"), f"disk at {work.get('found')}"),
+        ("disk", work.get("size_mb"), f"disk space at {work.get('found')}"),
     ):
         told = amount(resources, name)
         if there is not None and told > there:
             warnings.add(
-                f"mesos_slave_resources: {name} is {told:.15g}, and the machine has {there} MiB of {what}: tasks would get more than the machine has, so set "
+                f"mesos_slave_resources: {name} is {told:.15g}, but the machine has only {there} MiB of {what}, so it would be overcommitted: set "
                 "a lower value",
                 host,
             )
@@ -104,7 +104,7 @@ def check_offered(
         for begin, end in machine["outgoing_ports"]:
             if first <= end and begin <= last:
                 warnings.add(
-                    f"mesos_slave_resources: Linux takes the ports {max(first, begin)}-{min(last, end)} for outgoing connections, so a task may find "
-                    f"its port taken: offer others, or add these to net.ipv4.ip_local_reserved_ports with sysctl",
+                    f"mesos_slave_resources: Linux uses ports {max(first, begin)}-{min(last, end)} for outgoing connections, so a task may find "
+                    "its port already in use: offer a different range, or reserve these ports with the net.ipv4.ip_local_reserved_ports sysctl",
                     host,
                 )

@@ -51,7 +51,7 @@ def incomplete(directory):
         for paths, what in ((missing, "missing"), (changed, "changed"))
         if paths
     ]
-    return " and ".join(told)
+    return ", ".join(told)
 
 
 def programs(hosts, groups, known):
@@ -78,23 +78,23 @@ def check_files(hosts, groups, known, problems):
 
 def brought_problems(path, file):
     if not str(path).startswith("/"):
-        yield "is its place on the machine: write the absolute path"
+        yield "the destination must be an absolute path"
     elif re.search(r"[\s\"'$%\\]", str(path)):
-        yield "is named in a unit, which allows no spaces, quotes, $ and % there: choose another place"
+        yield "the destination is used in a systemd unit, so it cannot contain spaces, quotes, backslashes, $ or %: use a different path"
     if not isinstance(file, dict) or ("content" in file) == ("src" in file) or set(file) - FILE_KEYS:
-        yield f"give it content or src, and {', '.join(sorted(FILE_KEYS - {'content', 'src'}))} if need be, and nothing else"
+        yield f"specify either content or src (the only other keys allowed are {', '.join(sorted(FILE_KEYS - {'content', 'src'}))})"
         return
     if not isinstance(file.get("content", ""), str):
-        yield "content must be text: put it in quotes, or make it JSON with the filter to_json"
+        yield "content must be a string: put it in quotes, or convert it with the to_json filter"
     if not re.fullmatch(r"0?[0-7]{3}", str(file.get("mode", "0640"))) or not isinstance(file.get("mode", ""), str):
-        yield 'write mode in quotes, as "0640"'
+        yield 'mode must be an octal number in quotes, such as "0640"'
     source = os.path.expanduser(str(file.get("src", "/")))
     if not os.path.isabs(source):
-        yield f"src is {source}: write the absolute path, for example with {{{{ inventory_dir }}}}"
+        yield f"src ({source}) must be an absolute path; you can start it with {{{{ inventory_dir }}}}"
     elif "src" in file and not os.path.isfile(source):
-        yield f"src is {visible(source)}, which is not a file on this computer: put it there, or set it to where it is"
+        yield f"src ({visible(source)}) is not a file on the controller: copy the file there, or correct the path"
     elif str(file.get("mode", "0640"))[-1] in "4567" and holds_key(file.get("content"), source):
-        yield f'holds a private key, which everybody on the machine could read with mode {file["mode"]}: write "0640"'
+        yield f'the file contains a private key, but mode {file["mode"]} would make it world-readable: use "0640"'
 
 
 def holds_key(content, source):
@@ -114,7 +114,8 @@ def check_sources(hosts, groups, known, problems):
                 problems.add(text, host)
         except OSError as error:
             problems.add(
-                f"{error.filename}, a source of {prefix}, cannot be read ({error.strerror}): correct that", host
+                f"cannot read {error.filename}, an installation source for {prefix} ({error.strerror}): make it readable",
+                host,
             )
 
 
@@ -137,7 +138,7 @@ def check_versions(hosts, groups, known, chosen, problems):
         ]
         if told:
             problems.add(
-                f"{what} cannot be installed in two versions ({', '.join(told)}): give these variables the same value",
+                f"cannot install two versions of {what} ({', '.join(told)}): set these variables to the same value",
                 host,
             )
 
@@ -173,8 +174,8 @@ def release_problems(variables):
         others.insert(0, "aurora_scheduler_install_method")
     if others:
         yield (
-            f"{RELEASE} is {variables[RELEASE]}, and {', '.join(others)} {'names' if len(others) == 1 else 'name'} another scheduler or source: "
-            f"leave out {RELEASE}, or the {'other' if len(others) == 1 else 'others'}"
+            f"{RELEASE} ({variables[RELEASE]}) conflicts with {', '.join(others)}, which {'selects' if len(others) == 1 else 'select'} "
+            f"a different scheduler or source: unset either {RELEASE} or the other {'variable' if len(others) == 1 else 'variables'}"
         )
 
 
@@ -219,8 +220,8 @@ def archive_problems(variables, effective, prefix):
         url, checksum = (_archives.built(directory, product, part) for part in ("url", "checksum"))
         if not url:
             yield (
-                f"{name} is not set, and aurora_cluster_builds is {directory}, where there is no {product}: build it with "
-                "aurora.cluster.build, or set the variable to a path on this computer or a URL"
+                f"{name} is not set, and aurora_cluster_builds ({directory}) contains no {product} build: create one with "
+                f"aurora.cluster.build, or set {name} to a URL or a path on the controller"
             )
             return
     problems = list(file_problems(name, url, f"{prefix}_archive_checksum", checksum))
@@ -238,7 +239,7 @@ def package_problems(name, source, effective, prefix):
         return
     kinds = [kind for kind in ("url", "directory", "deb") if source.get(kind)]
     if len(kinds) != 1:
-        yield f"{name} names {' and '.join(kinds) or 'no source'}: give it one of url, directory or deb"
+        yield f"{name} must specify exactly one of url, directory or deb (found {' and '.join(kinds) or 'none'})"
         return
     if "url" in kinds:
         yield from repository_problems(name, source)
@@ -254,12 +255,12 @@ def package_problems(name, source, effective, prefix):
 def repository_problems(name, source):
     """A repository is named as apt does: its address with a scheme, and components unless its suites are paths (sources.list(5))."""
     if not re.match(r"[a-z+]+:", str(source["url"])):
-        yield f"{name}.url is {source['url']}: write it with its scheme, as https://{source['url']}"
+        yield f"{name}.url ({source['url']}) has no scheme: use a full URL, such as https://{source['url']}"
     suites = source.get("suites") or ["./"]
     if isinstance(suites, list) and all(str(suite).endswith("/") for suite in suites) == bool(source.get("components")):
         yield (
-            f"{name} has suites {', '.join(map(str, suites))} {'and' if source.get('components') else 'without'} components: "
-            "a suite such as bookworm needs components, such as main, and a suite that is a path, such as ./, has no components"
+            f"{name}: suites ({', '.join(map(str, suites))}) cannot be used {'with' if source.get('components') else 'without'} components: "
+            "a named suite such as bookworm requires components (for example, main), while a path such as ./ must not have any"
         )
 
 
@@ -271,16 +272,16 @@ def visible(path):
 def directory_problems(variable, directory, package, version, prefix):
     path = os.path.expanduser(str(directory))
     if not os.path.isabs(path):
-        yield f"{variable} is {visible(directory)}: write the absolute path, for example with {{{{ inventory_dir }}}}"
+        yield f"{variable} ({visible(directory)}) must be an absolute path; you can start it with {{{{ inventory_dir }}}}"
         return
     if not os.path.isdir(path):
-        yield f"{variable} is {visible(path)}, which is not a directory on this computer: make it, or set it to where the packages are"
+        yield f"{variable} ({visible(path)}) is not a directory on the controller: create it, or specify the directory that contains the packages"
         return
     difference = incomplete(path)
     if difference:
         yield (
-            f"{variable} is {path}, which is not as its {_debs.MANIFEST} says ({difference}): copy the directory again, or complete it "
-            "with aurora.cluster.bundle where there is a network"
+            f"{variable}: {path} does not match its {_debs.MANIFEST} file ({difference}): copy the directory again, or complete it "
+            "by running aurora.cluster.bundle with network access"
         )
         return
     if not isinstance(package, str):
@@ -291,19 +292,19 @@ def directory_problems(variable, directory, package, version, prefix):
             try:
                 found = package_of(os.path.join(path, file))
             except BadPackage as error:
-                yield f"{variable} is {path}, whose {file} is not a Debian package ({error}): fetch the file again, or remove it"
+                yield f"{variable}: {file} in {path} is not a Debian package ({error}): download the file again, or remove it"
                 continue
             if found is None:  # it cannot be read here, so nothing can be said of what is missing
                 return
             held[found.name].append(found.version)
     if package not in held:
         names = ", ".join(sorted(held)) if len(held) <= 10 else f"{len(held)} packages"
-        there = f"{names} but not {package}" if held else f"no package, so not {package} either"
-        yield f"{variable} is {path}, which holds {there}: put it there, or set {prefix}_package_name"
+        there = f"{names} but not {package}" if held else "no packages"
+        yield f"{variable}: {path} contains {there}: add the {package} package, or change {prefix}_package_name"
     elif not any(fnmatch.fnmatchcase(one, version) for one in held[package]):
         yield (
-            f"{variable} is {path}, which holds {package} {', '.join(held[package])} but not {version}: "
-            f"put it there, or set {prefix}_package_version"
+            f"{variable}: {path} contains {package} {', '.join(held[package])} but not {version}: "
+            f"add that version, or change {prefix}_package_version"
         )
 
 
@@ -314,16 +315,16 @@ def deb_problems(variable, place, package, version, prefix):
     try:
         found = package_of(os.path.expanduser(str(place)))
     except BadPackage as error:
-        yield f"{variable} is {place}, which is not a Debian package ({error}): set it to one"
+        yield f"{variable}: {place} is not a Debian package ({error}): specify a valid .deb file"
         return
     if found is None:
         return
     if found.name != package:
-        yield f"{variable} is {place}, the package {found.name} and not {package}: set {prefix}_package_name, or name another file"
+        yield f"{variable}: {place} contains package {found.name}, expected {package}: change {prefix}_package_name, or specify a different file"
     elif not fnmatch.fnmatchcase(found.version, version):
         yield (
-            f"{variable} is {place}, {found.name} {found.version} and not {version}: set {prefix}_package_version, or name "
-            "another file"
+            f"{variable}: {place} contains {found.name} {found.version}, expected {version}: change {prefix}_package_version, or specify "
+            "a different file"
         )
 
 
@@ -332,23 +333,23 @@ def file_problems(variable, place, checksum_variable, checksum):
     if isinstance(place, Unresolved) or isinstance(checksum, Unresolved):
         return
     if not place:
-        yield f"{variable} is not set: set it to a path on this computer or a URL"
+        yield f"{variable} is not set: specify a URL or a path on the controller"
         return
     if not checksum:
-        yield f"{checksum_variable} is not set: set it to sha256: and the checksum of {place}"
+        yield f"{checksum_variable} is not set: specify the checksum of {place} as sha256:<checksum>"
         return
     if not SHA256.fullmatch(str(checksum)):
-        yield f"{checksum_variable} is {checksum}: write it as sha256: and 64 hexadecimal digits"
+        yield f"{checksum_variable} ({checksum}) is invalid: expected 'sha256:' followed by 64 hexadecimal digits"
         return
     if "://" in str(place):
         return
     path = os.path.expanduser(str(place))
     if not os.path.isabs(path):
-        yield f"{variable} is {visible(place)}: write the absolute path, for example with {{{{ inventory_dir }}}}"
+        yield f"{variable} ({visible(place)}) must be an absolute path; you can start it with {{{{ inventory_dir }}}}"
     elif not os.path.isfile(path):
-        yield f"{variable} is {visible(path)}, which is not a file on this computer: put it there, or set it to where it is"
+        yield f"{variable} ({visible(path)}) is not a file on the controller: copy the file there, or correct the path"
     elif sha256(path) != str(checksum).lower():
         yield (
-            f"{checksum_variable} does not match: {path} has {sha256(path)}, not {checksum}: "
-            "fetch the file again, or correct the checksum if the file is the right one"
+            f"{checksum_variable} does not match: {path} has checksum {sha256(path)}, expected {checksum}: "
+            "download the file again, or update the checksum if the file is correct"
         )

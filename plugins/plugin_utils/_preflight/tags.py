@@ -60,6 +60,6 @@ def tag_problems(arguments=None):
             likely = did_you_mean(tag, there)
             if tag not in there | SPECIAL_TAGS and (likely or option == "tags"):
                 yield (
-                    f"--{option.replace('_', '-')} {tag}: no play and no task has this tag{likely} "
-                    f"(there are {', '.join(sorted(there)) or 'none'})"
+                    f"--{option.replace('_', '-')} {tag}: no play or task has this tag{likely} "
+                    f"(available tags: {', '.join(sorted(there)) or 'none'})"
                 )

@@ -13,18 +13,18 @@ TIME_UNITS = r"[num]?s(ec)?|seconds?|m|min|minutes?|h|hr|hours?|d|days?|w|weeks?
 VALUES = {
     r"Memory(Min|Low|High|Max|SwapMax)": (
         r"\d+(\.\d+)?( ?[KMGTPE]|%)?|infinity",
-        "a number with K, M, G or T, such as 2G, or a share, such as 50%",
+        "a number with a K, M, G or T suffix (such as 2G) or a percentage (such as 50%)",
     ),
-    "CPUQuota": (r"\d+(\.\d+)?%", "a share of one processor, such as 150%"),
+    "CPUQuota": (r"\d+(\.\d+)?%", "a percentage of one CPU, such as 150%"),
     r"(Startup)?(CPU|IO)Weight": (r"[1-9]\d{0,3}|10000|idle", "a number from 1 to 10000"),
-    "TasksMax": (r"\d+%?|infinity", "a number, a share such as 50%, or infinity"),
-    r"Limit(NOFILE|NPROC)": (r"(\d+|infinity)(:(\d+|infinity))?", "a whole number, or infinity"),
+    "TasksMax": (r"\d+%?|infinity", "a number, a percentage such as 50%, or infinity"),
+    r"Limit(NOFILE|NPROC)": (r"(\d+|infinity)(:(\d+|infinity))?", "an integer or infinity"),
     "Nice": (r"-?1?\d|-20", "a number from -20 to 19"),
     "OOMScoreAdjust": (r"-?(\d{1,3}|1000)", "a number from -1000 to 1000"),
     "Restart": (r"no|always|on-(success|failure|abnormal|watchdog|abort)", "always, on-failure or no"),
     r"(Timeout(Start|Stop|Abort)?|Restart|RuntimeMax|Watchdog)Sec": (
         rf"(\d+(\.\d+)? ?({TIME_UNITS})? ?)+|infinity",
-        "a time, such as 90s or 5min",
+        "a duration, such as 90s or 5min",
     ),
 }
 
@@ -40,7 +40,7 @@ def _problems(options: Mapping[str, object]) -> Iterator[str]:
     for name, value in options.items():
         for item in value if isinstance(value, list) else [value]:
             if words := missed_form(str(name), item):
-                yield f"{name} is {item}, which systemd ignores: write {words}"
+                yield f"systemd would ignore the invalid value '{item}' for {name}: expected {words}"
 
 
 def check_unit_options(

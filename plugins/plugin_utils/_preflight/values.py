@@ -32,12 +32,12 @@ TYPES = {
     "float": (lambda value: is_number(value, (int, float)) or re.fullmatch(r"-?\d+(\.\d+)?", str(value)), "a number"),
     "int": (
         lambda value: is_number(value) or (isinstance(value, str) and re.fullmatch(r"-?\d+", value)),
-        "a whole number",
+        "an integer",
     ),
     "list": (lambda value: isinstance(value, (list, tuple)), "a list"),
-    "path": (is_text, "text"),
+    "path": (is_text, "a string"),
     "raw": (lambda _value: True, ""),
-    "str": (is_text, "text"),
+    "str": (is_text, "a string"),
 }
 
 
@@ -45,7 +45,7 @@ def shown(value):
     if isinstance(value, bool):
         return f"the boolean {str(value).lower()}"
     if isinstance(value, str):
-        return f"the text {str(value)!r}"
+        return f"the string {str(value)!r}"
     if is_number(value, (int, float)):
         return f"the number {value}"
     if isinstance(value, datetime.date):
@@ -58,24 +58,26 @@ def type_problems(name, value, option, secret=False):
     secret = secret or option.get("no_log", False)
     fits, wanted = TYPES[option.get("type", "str")]
     if value is None and wanted:
-        yield f"{name}: has no value: give it one, or leave it out"
-    elif not fits(value) or (secret and wanted == "text" and not isinstance(value, str)):
+        yield f"{name}: missing value: specify one, or remove the entry"
+    elif not fits(value) or (secret and wanted == "a string" and not isinstance(value, str)):
         quotes = (
-            " (put it in quotes)" if wanted == "text" and isinstance(value, (bool, int, float, datetime.date)) else ""
+            " (put it in quotes)"
+            if wanted == "a string" and isinstance(value, (bool, int, float, datetime.date))
+            else ""
         )
-        yield f"{name}: must be {wanted}{f'{quotes}, its value is secret and not shown' if secret else f', not {shown(value)}{quotes}'}"
+        yield f"{name}: must be {wanted}{f'{quotes}; the value is secret and is not shown' if secret else f', not {shown(value)}{quotes}'}"
     elif option.get("choices") and value not in option["choices"]:
         yield f"{name}: must be one of {', '.join(option['choices'])}, not {value}{did_you_mean(str(value), option['choices'])}"
     elif option.get("elements"):
         for item in value:
-            yield from type_problems(f"{name}: an item", item, {"type": option["elements"]}, secret)
+            yield from type_problems(f"{name}: list item", item, {"type": option["elements"]}, secret)
     elif option.get("options"):
         for key, item in value.items():
             if key in option["options"]:
                 yield from type_problems(f"{name}.{key}", item, option["options"][key], secret)
             else:
                 yield (
-                    f"{name}: {key} is not one of {', '.join(sorted(option['options']))}{did_you_mean(str(key), option['options'])}"
+                    f"{name}: unknown key {key} (valid keys: {', '.join(sorted(option['options']))}){did_you_mean(str(key), option['options'])}"
                 )
 
 

@@ -38,19 +38,19 @@ READ_BY_OTHERS = {
 # Flags of Mesos that take a time.
 DURATIONS = re.compile(r"\w+_(timeout(_min|_max)?|interval(_min)?|delay|period|duration|backoff_factor|agent_age)")
 UNITS = "(ns|us|ms|secs|mins|hrs|days|weeks)"
-TIME = "a number and a unit, such as 15secs (ns, us, ms, secs, mins, hrs, days or weeks)"
+TIME = "a number with a unit, such as 15secs (units: ns, us, ms, secs, mins, hrs, days or weeks)"
 # How values of flags are written, by type (preflight/flag_types.yml), and what that is in words. As any flag of Mesos, a time may also be in a file.
 FLAG_VALUES = {
     "boolean": ("(?i)true|false", "true or false"),
-    "data": (r"\d+[A-Za-z]+", "a number and a unit, such as 128MB"),
+    "data": (r"\d+[A-Za-z]+", "a number with a unit, such as 128MB"),
     "duration": (rf"\d+{UNITS}", TIME),
     "float": (r"[\d.]+([eE][+-]?\d+)?", "a number"),
-    "integer": (r"[+-]?\d+", "a whole number"),
+    "integer": (r"[+-]?\d+", "an integer"),
     "mesos_boolean": ("(?i)true|false|[01]|file://.*|", "true or false"),
-    "mesos_data": (r"\d+([KMGT]?B)|file://.*|", "a whole number and a unit, such as 128MB (B, KB, MB, GB or TB)"),
+    "mesos_data": (r"\d+([KMGT]?B)|file://.*|", "an integer with a unit, such as 128MB (units: B, KB, MB, GB or TB)"),
     "mesos_duration": (rf"[\d.]+{UNITS}|file://.*|", TIME),
     "mesos_float": (r"[\d.]+([eE][+-]?\d+)?|file://.*|", "a number"),
-    "mesos_integer": (r"[+-]?\d+|file://.*|", "a whole number"),
+    "mesos_integer": (r"[+-]?\d+|file://.*|", "an integer"),
     "yes_or_no": ("(?i)yes|no|true|false", "yes or no"),
 }
 # Isolators that Mesos 1.11.0 can be built with, by the first part of their names, and those whose names have one part.
@@ -85,15 +85,15 @@ def name_problem(name, known):
         return None, None
     twin = name.replace(*FORMER_PREFIX)
     if twin != name and twin in known.options:
-        return f"{name} is not read by any role: the variable is called {twin}", None
+        return f"{name} is not used by any role: rename it to {twin}", None
     meant = misspelt(name, known.options, f"{role.name}_" if role else "")
     if meant and (role or len(name) >= LONG_NAME):
-        owner = f"a variable of the role {role.name}" if role else "a variable that is read"
+        owner = f"a variable of the {role.name} role" if role else "a variable of this collection"
         return f"{name} is not {owner}: did you mean {meant}?", None
     if role:
         return None, (
-            f"{name} is not a variable of the role {role.name}, which does not read it; see roles/{role.name}/README.md for "
-            "those it takes"
+            f"{name} is not a variable of the {role.name} role, so the role will ignore it; see roles/{role.name}/README.md for "
+            "the supported variables"
         )
     return None, None
 
@@ -139,7 +139,7 @@ def check_values(hosts, groups, known, problems):
                 continue
             for name in value.encrypted:
                 problems.add(
-                    f"{name} is encrypted, and no password decrypts it ({value.reason}): give the right password with "
+                    f"cannot decrypt {name} ({value.reason}): provide the correct vault password with "
                     "--ask-vault-pass or --vault-password-file",
                     host,
                 )
@@ -152,17 +152,17 @@ def check_values(hosts, groups, known, problems):
                 problems.add(f"{variable} refers to {name}, which is not set{did_you_mean(name, value.known)}", host)
             for name in value.facts:
                 problems.add(
-                    f"{variable} refers to {name}, and no play here gathers facts: gather them in your own play first, or write the value",
+                    f"{variable} refers to {name}, but this collection does not gather facts: gather them in your own play first, or use a literal value",
                     host,
                 )
             if value.unknown or value.encrypted or value.facts:
                 continue
             if value.final:
-                problems.add(f"{variable} is set to a template that has no value ({value.reason}): correct it", host)
+                problems.add(f"cannot evaluate {variable} ({value.reason}): fix the template", host)
             elif value.late and variable in READ_BY_OTHERS:
                 problems.add(
-                    f"{variable} refers to {' and '.join(value.late)}, which only its role knows, and other machines "
-                    "read it too: write the value",
+                    f"{variable} is also read by other machines, so it cannot refer to {' and '.join(value.late)} (defined only "
+                    "while the role runs): use a literal value",
                     host,
                 )
 
@@ -181,13 +181,13 @@ def check_flags(hosts, groups, known, problems):
                         problems.add(f"{name}: {text}", host)
                 if value is None or isinstance(value, (list, dict)) or "\n" in str(value):
                     # Not shown, because it may be credentials.
-                    kind = "several" if isinstance(value, str) else value and f"a {type(value).__name__}"
+                    kind = "multiple lines" if isinstance(value, str) else value and f"a {type(value).__name__}"
                     problems.add(
                         f"{name}: the value of {flag!r} must be one line of text, a number or a boolean, not {kind}",
                         host,
                     )
                 elif form := missed_form(known, daemon, str(flag), value):
-                    problems.add(f"{name}: {flag} is {value}: write {form}", host)
+                    problems.add(f"{name}: invalid value '{value}' for {flag}: expected {form}", host)
 
 
 def missed_form(known, daemon, flag, value):
@@ -212,15 +212,15 @@ def check_isolators(hosts, groups, problems):
                 problems.add(f"mesos_slave_isolation: {distribution.title} is built without {name!r}: remove it", host)
             elif name and name not in ISOLATOR_NAMES:
                 problems.add(
-                    f"mesos_slave_isolation: {name!r} is not an isolator of Mesos{did_you_mean(name, ISOLATOR_NAMES)} "
-                    "(an isolator from a module needs modules or modules_dir in mesos_slave_options)",
+                    f"mesos_slave_isolation: {name!r} is not a known Mesos isolator{did_you_mean(name, ISOLATOR_NAMES)} "
+                    "(to use an isolator from a module, set modules or modules_dir in mesos_slave_options)",
                     host,
                 )
 
 
 def flag_problems(known, daemon, flag, distribution=_mesos.DISTRIBUTIONS[_mesos.DEFAULT]):
     if flag in known.typed[daemon]:
-        yield f"{flag!r} has a variable of its own: set {known.typed[daemon][flag]} instead"
+        yield f"{flag!r} has a dedicated variable: set {known.typed[daemon][flag]} instead"
         return
     flags = known.flags.get(daemon)
     if daemon in ("mesos_master", "mesos_slave"):
@@ -233,11 +233,11 @@ def flag_problems(known, daemon, flag, distribution=_mesos.DISTRIBUTIONS[_mesos.
     bare = re.sub(r"^(no-|no_)", "", flag.split("=")[0].lstrip("-")).lower().replace("-", "_").removeprefix("mesos_")
     if bare in flags:
         value = ": false" if flag.lstrip("-").startswith("no-") else ""
-        yield f"{flag!r} is not the bare name of a flag: write {bare}{value}"
+        yield f"{flag!r} is not a plain flag name: use '{bare}{value}'"
     else:
         yield (
-            f"{flag!r} is not a flag of the daemon{did_you_mean(flag, flags)} "
-            f"(a flag of another version goes into {daemon}_extra_flags too)"
+            f"{flag!r} is not a known flag for this daemon{did_you_mean(flag, flags)} "
+            f"(to use a flag from another version, also list it in {daemon}_extra_flags)"
         )
 
 

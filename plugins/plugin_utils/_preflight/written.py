@@ -106,9 +106,9 @@ def check_attributes(hosts: Mapping[str, Mapping], groups: Mapping[str, list[str
         attributes = hosts[host].get("mesos_slave_attributes")
         for name, text in attributes.items() if isinstance(attributes, Mapping) else ():
             if isinstance(text, str) and not text.startswith("[") and (read := read_by_mesos(text)) != text:
-                remedy = "remove the spaces" if " " in text else f"put a letter before it, such as {str(name)[0]}{text}"
+                remedy = "remove the spaces" if " " in text else f"prefix it with a letter, as in {str(name)[0]}{text}"
                 warnings.add(
-                    f"mesos_slave_attributes: {name} is {str(text)!r}, which Mesos reads as {read}, and jobs find it only by that: {remedy}",
+                    f"mesos_slave_attributes: {name} is {str(text)!r}, which Mesos reads as {read}, so job constraints match only that value: {remedy}",
                     host,
                 )
 
@@ -117,21 +117,19 @@ def _problems(place: str, value: object, name: object, same: Same) -> Iterator[s
     if isinstance(value, Mapping):
         for key, item in value.items():
             if isinstance(key, bool):
-                yield f"{place}: a name is yes, no, on or off, which Ansible reads as {str(key).lower()}: put it in quotes"
+                yield f"{place}: Ansible reads a key (yes, no, on or off) as the boolean {str(key).lower()}: put it in quotes"
             else:
-                yield from _problems(f"{place}: a name", key, None, _same_setting)
+                yield from _problems(f"{place}: a key", key, None, _same_setting)
                 yield from _problems(f"{place}: {key}", item, key, same)
     elif isinstance(value, (list, tuple)):
         for item in value:
-            yield from _problems(f"{place}: an item", item, None, same)
+            yield from _problems(f"{place}: a list item", item, None, same)
     elif isinstance(value, (bool, int, float)):
         written = spelling(value, name)
         if written and not same(written, value):
             # Quotes do not keep Mesos from reading a number.
             number = same is _same_text and read_by_mesos(written) != written
-            more = (
-                f", and a letter before it, as in 'r{written}', because Mesos reads it as {read_by_mesos(written)} too"
-            )
+            more = f" and prefix it with a letter, as in 'r{written}', because Mesos would otherwise read it as {read_by_mesos(written)}"
             yield f"{place} is {written}, which Ansible reads as {str(value).lower()}: put it in quotes{more if number else ''}"
 
 

@@ -37,13 +37,16 @@ def test_a_quorum_is_a_majority_of_the_whole_group(size, quorum, sound):
         assert lines == []
     else:
         (line,) = lines
-        assert f"mesos_master_quorum is {quorum}, but the group mesos_master has {size} members" in line
+        assert (
+            f"mesos_master_quorum ({quorum}) is not a valid quorum for group mesos_master, which has {size} members"
+            in line
+        )
 
 
 @pytest.mark.parametrize(
     ("size", "quorum", "said"),
     [
-        *((1, 1, ""), (3, 2, ""), (5, 3, ""), (3, "3", "no failure"), (5, 5, "no failure")),
+        *((1, 1, ""), (3, 2, ""), (5, 3, ""), (3, "3", "no failures"), (5, 5, "no failures")),
         *((5, 4, "1 rather than 2 failures"), (3, 4, ""), (3, None, "")),  # one that cannot be is refused
     ],
 )
@@ -55,7 +58,7 @@ def test_a_quorum_that_gives_spare_members_away(variable, size, quorum, said):
         hosts[host].update({variable: quorum} if quorum else {})
     warnings = Problems(hosts)
     preflight.check_spare_members(hosts, groups, warnings)
-    wanted = f"hosts {', '.join(members)}: {variable} is {quorum} of {size}, which survives {said}: leave it out"
+    wanted = f"hosts {', '.join(members)}: {variable} requires {quorum} of {size} members, so the group tolerates {said}: leave it unset"
     assert warnings.lines() == [wanted] * bool(said)
 
 
@@ -77,7 +80,7 @@ def test_client_ports_that_aurora_s_clients_cannot_take():
     hosts, groups = cluster(zookeeper=3)
     hosts["zookeeper2"]["zookeeper_client_port"] = 2182
     (line,) = problems_of(hosts, groups)
-    assert line.startswith("host devtools1: Aurora's clients use one port for all ZooKeeper servers")
+    assert line.startswith("host devtools1: Aurora clients use one port for all ZooKeeper servers")
     assert "zookeeper1: 2181, zookeeper2: 2182, zookeeper3: 2181" in line
     hosts["devtools1"].update(devtools_zk="zookeeper2", devtools_zk_port=2182)
     assert problems_of(hosts, groups) == []
@@ -95,8 +98,8 @@ def test_a_path_in_zookeeper_that_the_masters_are_not_told(group):
     variable = preflight.MESOS_URLS[group]
     hosts[groups[group][0]][variable] = "zk://zookeeper1:2181/mesos-prod"
     (line,) = problems_of(hosts, groups)
-    assert line.startswith("masters, agents and schedulers must use the same path in ZooKeeper, but use ")
-    assert f"/mesos by mesos_master_zk (mesos-master1); /mesos-prod by {variable} ({groups[group][0]})" in line
+    assert line.startswith("masters, agents and schedulers must use the same ZooKeeper path, but the paths differ (")
+    assert f"/mesos in mesos_master_zk on mesos-master1; /mesos-prod in {variable} on {groups[group][0]})" in line
 
 
 def test_masters_that_disagree_on_the_path():
@@ -105,7 +108,7 @@ def test_masters_that_disagree_on_the_path():
         hosts[host]["mesos_master_zk"] = "zk://zookeeper1:2181/mesos-prod"
     (line,) = problems_of(hosts, groups)
     assert (
-        "/mesos-prod by mesos_master_zk (mesos-master1, mesos-master2); /mesos by mesos_master_zk (mesos-master3)"
+        "/mesos-prod in mesos_master_zk on mesos-master1, mesos-master2; /mesos in mesos_master_zk on mesos-master3)"
         in line
     )
 
@@ -116,9 +119,7 @@ def test_masters_that_ask_different_zookeepers():
     assert problems_of(hosts, groups) == []
     hosts["mesos-master2"]["mesos_master_zk"] = "zk://mesos:hush@elsewhere:2181/mesos"
     (line,) = problems_of(hosts, groups)
-    assert line.startswith(
-        "group mesos_master: its members disagree on mesos_master_zk (mesos-master1: zookeeper1:2181,"
-    )
+    assert line.startswith("group mesos_master: members disagree on mesos_master_zk (mesos-master1: zookeeper1:2181,")
     assert "mesos-master2: elsewhere:2181, " in line
 
 
@@ -151,7 +152,7 @@ def test_a_port_of_zookeeper_that_it_does_not_listen_on(host, variable, value):
     hosts[host][variable] = value
     (line,) = problems_of(hosts, groups)
     assert line.startswith(
-        f"host {host}: {variable} names zookeeper1:2182, where ZooKeeper listens on 2181 (zookeeper_client_port)"
+        f"host {host}: {variable} points to zookeeper1:2182, but ZooKeeper listens on port 2181 (zookeeper_client_port)"
     )
 
 
@@ -160,7 +161,7 @@ def test_schedulers_that_disagree(variable):
     hosts, groups = cluster(aurora_scheduler=3)
     hosts["aurora-scheduler2"][variable] = "/else"
     (line,) = problems_of(hosts, groups)
-    assert line.startswith(f"group aurora_scheduler: its members disagree on {variable} (")
+    assert line.startswith(f"group aurora_scheduler: members disagree on {variable} (")
     assert "aurora-scheduler2: /else" in line
     for host in groups["aurora_scheduler"]:
         hosts[host][variable] = "/else"
@@ -173,7 +174,7 @@ def test_an_executor_that_is_not_where_the_schedulers_look():
         mesos_slave_executor_install_method="archive", mesos_slave_executor_archive_directory="/opt/aurora"
     )
     (line,) = problems_of(hosts, groups)
-    assert line.startswith("host mesos-slave1: its executor is /opt/aurora/bin/thermos_executor.pex")
+    assert line.startswith("host mesos-slave1: the executor is installed at /opt/aurora/bin/thermos_executor.pex")
     hosts["aurora-scheduler1"]["aurora_scheduler_executor_path"] = "/opt/aurora/bin/thermos_executor.pex"
     assert problems_of(hosts, groups) == []
 
@@ -197,7 +198,7 @@ def test_a_password_that_does_not_fit_everywhere_is_named_and_not_shown(password
     for host in hosts:
         hosts[host]["aurora_cluster_secrets"] = {"operator": password, "agent": "good"}
     (line,) = problems_of(hosts, groups)
-    assert line.startswith("all 5 hosts: aurora_cluster_secrets: operator may contain only letters")
+    assert line.startswith("all 5 hosts: aurora_cluster_secrets: operator may contain only ASCII letters")
     assert not password or password not in line
 
 
@@ -214,7 +215,7 @@ def test_what_is_of_the_whole_cluster_is_the_same_everywhere(variable, value):
     groups["aurora_cluster"] = [*hosts]
     hosts["mesos-slave1"][variable] = value
     (line,) = problems_of(hosts, groups)
-    assert line.startswith(f"group aurora_cluster: its members disagree on {variable} (")
+    assert line.startswith(f"group aurora_cluster: members disagree on {variable} (")
     assert "hush" not in line
 
 
@@ -226,7 +227,7 @@ def test_machines_of_two_inventories_have_one_directory_of_secrets():
     assert problems_of(hosts, groups) == []
     hosts["mesos-slave1"]["inventory_dir"] = "/srv/two"
     (line,) = problems_of(hosts, groups)
-    assert line.startswith("group aurora_cluster: its members disagree on aurora_cluster_secrets_directory (")
+    assert line.startswith("group aurora_cluster: members disagree on aurora_cluster_secrets_directory (")
     assert "mesos-slave1: /srv/two/.secrets" in line
     for host in hosts:
         hosts[host]["aurora_cluster_secrets_directory"] = "/srv/secrets"
@@ -239,7 +240,7 @@ def test_a_name_that_all_members_are_told(variable):
     for host in hosts:
         hosts[host][variable] = "www.example.org"
     (line,) = problems_of(hosts, groups)
-    assert f"{variable} is www.example.org on all of them: give each its own" in line
+    assert f"duplicate {variable} (www.example.org): set a unique value on each host" in line
 
 
 def test_two_daemons_with_one_directory():
@@ -248,7 +249,7 @@ def test_two_daemons_with_one_directory():
     hosts["zookeeper1"].update(zookeeper_data_dir="/srv/zk", zookeeper_data_log_dir="/srv/zk")
     (line,) = problems_of(hosts, groups)
     assert line.startswith(
-        "host aurora-scheduler1: aurora_scheduler_log_file_path and aurora_scheduler_backup_dir are all"
+        "host aurora-scheduler1: aurora_scheduler_log_file_path and aurora_scheduler_backup_dir are set to the same directory"
     )
 
 
@@ -269,15 +270,19 @@ def test_a_directory_that_the_unit_hides(host, variables, hidden_by):
     hosts, groups = cluster()
     hosts[host].update(variables)
     lines = problems_of(hosts, groups)
-    assert [f"cannot use ({hidden_by}): choose a place below" in line for line in lines] == [True] * bool(hidden_by)
-    assert all(line.startswith(f"host {host}: {next(iter(variables))} is /") for line in lines)
+    assert [f"because of the systemd setting {hidden_by}: use a path under" in line for line in lines] == [True] * bool(
+        hidden_by
+    )
+    assert all(line.startswith(f"host {host}: the service cannot use {next(iter(variables))} (/") for line in lines)
 
 
 def test_a_heap_that_begins_larger_than_it_may_become():
     hosts, groups = cluster()
     hosts["zookeeper1"]["zookeeper_java_options"] = "-Xms2g -Xmx512m"
     (line,) = problems_of(hosts, groups)
-    assert line.startswith("host zookeeper1: zookeeper_java_options begins with 2048 MiB (-Xms) and allows 512 (-Xmx)")
+    assert line.startswith(
+        "host zookeeper1: zookeeper_java_options: the initial heap size (-Xms, 2048 MiB) exceeds the maximum (-Xmx, 512 MiB)"
+    )
 
 
 @pytest.mark.parametrize(
@@ -289,7 +294,7 @@ def test_a_role_that_nobody_has_told(user, sound):
     hosts["aurora-scheduler1"].update(aurora_scheduler_users={"ann": user}, aurora_scheduler_roles={"web": "*"})
     lines = problems_of(hosts, groups)
     assert len(lines) == (not sound)
-    assert all("ann has a role that is neither admin nor in aurora_scheduler_roles" in line for line in lines)
+    assert all("ann has a role that is neither admin nor defined in aurora_scheduler_roles" in line for line in lines)
 
 
 ANYBODY = {"principals": {"type": "ANY"}, "users": {"type": "NONE"}}
@@ -341,22 +346,32 @@ def test_a_slip_in_the_name_of_a_server():
     hosts, groups = cluster()
     hosts["mesos-master1"]["mesos_master_zk"] = "zk://zookeper1:2181,zookeeper2:2181/mesos"
     (line,) = problems_of(hosts, groups)
-    assert line == "host mesos-master1: mesos_master_zk names zookeper1: did you mean zookeeper1?"
+    assert line == "host mesos-master1: mesos_master_zk refers to unknown host zookeper1: did you mean zookeeper1?"
 
 
 def test_a_quorum_of_none():
     hosts, groups = cluster()
     hosts["mesos-master1"]["mesos_master_quorum"] = 0
     (line,) = problems_of(hosts, groups)
-    assert "mesos_master_quorum is 0, but the group mesos_master has 1 members: set it to 1" in line
+    assert (
+        "mesos_master_quorum (0) is not a valid quorum for group mesos_master, which has 1 member: set it to 1" in line
+    )
 
 
 @pytest.mark.parametrize(
     ("name", "content", "said"),
     [
-        ("operator", b"it's\n", "has operator, which must not be empty and may contain only letters without accents"),
-        ("agent", b"", "has agent, which must not be empty and may contain only letters without accents"),
-        ("ca.crt", b"\x30\x82\x04\x00", "has ca.crt, which cannot be read: it has no certificate as PEM"),
+        (
+            "operator",
+            b"it's\n",
+            "contains invalid password files (operator): a password must not be empty and may contain only ASCII letters",
+        ),
+        (
+            "agent",
+            b"",
+            "contains invalid password files (agent): a password must not be empty and may contain only ASCII letters",
+        ),
+        ("ca.crt", b"\x30\x82\x04\x00", "contains an invalid ca.crt: no PEM certificate found"),
         ("", b"a file", "cannot be read: [Errno 20] Not a directory"),
     ],
 )
@@ -380,7 +395,7 @@ def test_secrets_are_not_kept_in_an_installed_collection():
             inventory_dir="~/.ansible/collections/ansible_collections/aurora/cluster/inventory",
         )
     (line,) = problems_of(hosts, groups)
-    assert "(aurora_cluster_secrets_directory) is in a collection" in line
+    assert "(aurora_cluster_secrets_directory) is inside a collection" in line
 
 
 def test_an_authority_s_key_that_is_not_its_own(certificates, tmp_path):
@@ -392,7 +407,7 @@ def test_an_authority_s_key_that_is_not_its_own(certificates, tmp_path):
     assert problems_of(hosts, groups) == []
     (tmp_path / "ca.key").write_text(certificates[1].read("ca.key"))
     (line,) = problems_of(hosts, groups)
-    assert line.endswith("has ca.key, which is not the key of ca.crt")
+    assert line.endswith("contains ca.key, which does not match ca.crt")
 
 
 @pytest.fixture(scope="module")
@@ -413,12 +428,15 @@ def other_authority(directory, other):
     [
         (
             lambda directory, _: (directory / "ca.crt").rename(directory / "ca.key"),
-            "has certificates or a key without ca.crt",
+            "contains certificates or a key, but the CA certificate ca.crt is missing",
         ),
-        (lambda directory, _: (directory / "mesos-slave1.key").unlink(), "has mesos-slave1.crt without its key"),
-        (other_authority, "has mesos-slave1.crt, which was not signed by ca.crt"),
-        (None, "has mesos-slave1.crt for mesos-slave1, 192.0.2.4, not for 192.0.2.99"),
-        ("late", "has mesos-slave1.crt, which is valid only until"),
+        (lambda directory, _: (directory / "mesos-slave1.key").unlink(), "contains mesos-slave1.crt but not its key"),
+        (other_authority, "contains mesos-slave1.crt, which was not signed by ca.crt"),
+        (
+            None,
+            "contains mesos-slave1.crt, which is not valid for 192.0.2.99 (subject alternative names: mesos-slave1, 192.0.2.4)",
+        ),
+        ("late", "contains mesos-slave1.crt, which is valid only until"),
     ],
 )
 def test_certificates_of_a_user_that_cannot_work(certificates, tmp_path, monkeypatch, spoil, told):
@@ -451,7 +469,7 @@ def test_an_authority_may_be_deleted_to_get_another(certificates, tmp_path, monk
     assert problems_of(hosts, groups) == []
     monkeypatch.setattr(_secrets, "AUTHORITY_NAME", "a company's CA")
     (line,) = problems_of(hosts, groups)
-    assert "has certificates or a key without ca.crt" in line
+    assert "contains certificates or a key, but the CA certificate ca.crt is missing" in line
 
 
 @pytest.mark.parametrize(("security", "refused"), [("none", False), ("authentication", True)])
@@ -470,4 +488,4 @@ def test_tls_in_front_of_aurora_needs_certificates():
     scheduler = groups["aurora_scheduler"][0]
     hosts[scheduler]["aurora_scheduler_tls_port"] = 8443
     (line,) = problems_of(hosts, groups)
-    assert line.startswith(f"host {scheduler}: aurora_scheduler_tls_port needs a certificate")
+    assert line.startswith(f"host {scheduler}: aurora_scheduler_tls_port requires a certificate")

@@ -37,12 +37,12 @@ def test_what_cannot_be_unpacked_here_is_not_known(tmp_path, monkeypatch):
 @pytest.mark.parametrize(
     ("content", "said"),
     [
-        (b"", "it is no ar archive"),
-        (b"<html>404</html>", "it is no ar archive"),
-        (b"!<arch>\n", "it has no control.tar"),
-        (b"!<arch>\nrubbish", "its members cannot be read"),
-        (b"!<arch>\n" + member("control.tar.gz", b"rubbish"), "its control.tar.gz cannot be read"),
-        (b"!<arch>\n" + member("control.tar", b"\0" * 10240), "its control file names no package and version"),
+        (b"", "not an ar archive"),
+        (b"<html>404</html>", "not an ar archive"),
+        (b"!<arch>\n", "control.tar is missing"),
+        (b"!<arch>\nrubbish", "invalid ar member header"),
+        (b"!<arch>\n" + member("control.tar.gz", b"rubbish"), "cannot read control.tar.gz"),
+        (b"!<arch>\n" + member("control.tar", b"\0" * 10240), "the control file lacks a Package or Version field"),
     ],
 )
 def test_a_file_that_is_no_package(tmp_path, content, said):

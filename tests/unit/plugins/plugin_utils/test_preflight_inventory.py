@@ -29,20 +29,20 @@ def test_all_machines_may_be_one():
 @pytest.mark.parametrize(
     ("group", "needy", "instead"),
     [
-        ("zookeeper", "mesos_master and aurora_scheduler and devtools need it", "aurora_cluster_zookeeper"),
+        ("zookeeper", "mesos_master, aurora_scheduler, devtools", "aurora_cluster_zookeeper"),
         (
             "mesos_master",
-            "mesos_slave and aurora_scheduler need it",
+            "mesos_slave, aurora_scheduler",
             "mesos_slave_master and aurora_scheduler_mesos_master_address",
         ),
-        ("aurora_scheduler", "devtools needs it", "aurora_cluster_zookeeper"),
+        ("aurora_scheduler", "devtools", "aurora_cluster_zookeeper"),
     ],
 )
 def test_a_group_that_others_need(group, needy, instead):
     hosts, groups = cluster(**{group: 0})
     (line,) = problems_of(hosts, groups)
     assert line == (
-        f"group {group} is empty, and {needy}: put a host into it, or set {instead} to use members that are not in this inventory"
+        f"group {group} is empty, but is required by {needy}: add a host to it, or set {instead} to use servers outside this inventory"
     )
     del groups[group]
     assert problems_of(hosts, groups) == [line.replace("empty", "missing")]
@@ -68,7 +68,7 @@ def test_a_component_alone_that_is_told_where_the_others_are(group, variable):
 
 def test_no_component_at_all():
     (line,) = problems_of({}, {"aurora_cluster": []})
-    assert line.startswith("no component has a host: put hosts into the groups zookeeper, mesos_master")
+    assert line.startswith("all component groups are empty or missing: add hosts to the groups zookeeper, mesos_master")
 
 
 def test_a_zookeeper_of_others():
@@ -78,11 +78,11 @@ def test_a_zookeeper_of_others():
     assert problems_of(hosts, groups) == []
     hosts["mesos-master1"]["aurora_cluster_zookeeper"] = "zk3.example.org:2181"
     (line,) = problems_of(hosts, groups)
-    assert line.endswith(" and zk3.example.org:2181: set it once for the whole cluster")
+    assert line.endswith(" and zk3.example.org:2181): set one value for the whole cluster")
     hosts, groups = cluster()
     hosts["mesos-master1"]["aurora_cluster_zookeeper"] = "zk1.example.org:2181"
     assert problems_of(hosts, groups) == [
-        "aurora_cluster_zookeeper names a ZooKeeper, and the group zookeeper has hosts too: keep one of them"
+        "aurora_cluster_zookeeper specifies an external ZooKeeper, but group zookeeper also has hosts: use one or the other"
     ]
 
 
@@ -90,7 +90,7 @@ def test_a_zookeeper_of_others():
 @pytest.mark.parametrize("size", [2, 4])
 def test_an_even_ensemble(group, size):
     (line,) = problems_of(*cluster(**{group: size}))
-    assert f"group {group}: has {size} members" in line
+    assert f"group {group} has {size} members" in line
     assert f"{group.replace('_', '-')}{size}" in line
 
 
@@ -101,14 +101,14 @@ def test_a_group_outside_the_cluster(group, host):
     groups["aurora_cluster"] = [name for name in (*hosts, "old") if name != host]
     hosts["old"] = {"ansible_host": "10.0.0.99"}
     (line,) = problems_of(hosts, groups)
-    assert line == f"group {group}: {host} is not in the group aurora_cluster: make {group} one of its children"
+    assert line == f"group {group}: {host} is not in group aurora_cluster: add {group} to its children"
 
 
 def test_a_cluster_whose_top_group_is_missing():
     hosts, groups = cluster(devtools=0)
     del groups["aurora_cluster"]
     assert problems_of(hosts, groups) == [
-        "group aurora_cluster is missing: make the groups zookeeper, mesos_master, mesos_slave, aurora_scheduler its children"
+        "group aurora_cluster is missing: create it with these child groups: zookeeper, mesos_master, mesos_slave, aurora_scheduler"
     ]
 
 
@@ -149,14 +149,14 @@ def test_a_machine_without_a_component():
     hosts["spare"] = {"ansible_host": "10.0.0.99"}
     groups["aurora_cluster"].append("spare")
     (line,) = problems_of(hosts, groups)
-    assert line.startswith("host spare: is in aurora_cluster but in none of its component groups")
+    assert line.startswith("host spare: listed in group aurora_cluster but not in any component group")
 
 
 def test_two_machines_with_one_address():
     hosts, groups = cluster()
     hosts["mesos-slave1"]["cluster_address"] = hosts["mesos-master1"]["ansible_host"]
     (line,) = problems_of(hosts, groups)
-    assert line.startswith("hosts mesos-master1 and mesos-slave1 have the same address, 10.0.0.2")
+    assert line.startswith("hosts mesos-master1 and mesos-slave1 have the same address (10.0.0.2)")
     assert "cluster_address" in line
 
 
@@ -165,9 +165,7 @@ def test_two_machines_behind_one_door():
     for number, host in enumerate(groups["mesos_slave"], start=1):
         hosts[host] = {"ansible_host": "192.0.2.1", "cluster_address": f"10.1.0.{number}"}
     (line,) = problems_of(hosts, groups)
-    assert line.startswith(
-        "hosts mesos-slave1 and mesos-slave2 are reached at the same address and port, 192.0.2.1 port 22"
-    )
+    assert line.startswith("hosts mesos-slave1 and mesos-slave2 have the same connection address (192.0.2.1 port 22)")
     hosts["mesos-slave2"]["ansible_port"] = 2222
     assert problems_of(hosts, groups) == []
 
@@ -175,30 +173,36 @@ def test_two_machines_behind_one_door():
 @pytest.mark.parametrize(
     ("variables", "said"),
     [
-        ({}, "has no address: set ansible_host"),
-        ({"ansible_ssh_host": "10.0.0.77"}, "has no address: ansible_ssh_host is now called ansible_host"),
+        ({}, "no address is configured: set ansible_host"),
+        (
+            {"ansible_ssh_host": "10.0.0.77"},
+            "no address is configured: rename the obsolete variable ansible_ssh_host to ansible_host",
+        ),
         ({"ansible_host": "node.example.org"}, "ansible_host: 'node.example.org' is not an IPv4 or IPv6 address"),
         ({"ansible_host": "10.0.0.77", "cluster_address": "10.0.0.999"}, "cluster_address: '10.0.0.999' is not"),
         ({"ansible_host": "10.0.0.77", "cluster_address": ["10.0.0.7", "x"]}, "cluster_address: 'x' is not an IPv4"),
-        ({"ansible_host": "10.0.0.77", "cluster_address": []}, "has no address"),
-        ({"ansible_host": ["10.0.0.77"]}, "ansible_host is a list: set it to the one address that Ansible connects to"),
+        ({"ansible_host": "10.0.0.77", "cluster_address": []}, "no address is configured"),
+        (
+            {"ansible_host": ["10.0.0.77"]},
+            "ansible_host cannot be a list: set it to the address that Ansible connects to",
+        ),
         (
             {"ansible_host": "fd00::1"},
-            "ansible_host is fd00::1, and Mesos and Aurora use only IPv4: set cluster_address",
+            "ansible_host (fd00::1) has no IPv4 address, but Mesos and Aurora support only IPv4: set cluster_address",
         ),
         (
             {"ansible_host": "10.0.0.77", "cluster_address": ["fd00::1", "fd00::2"]},
-            "cluster_address is fd00::1 and fd00::2, and Mesos and Aurora use only IPv4",
+            "cluster_address (fd00::1 and fd00::2) has no IPv4 address, but Mesos and Aurora support only IPv4",
         ),
         (
             {"ansible_host": "127.0.1.1"},
-            "ansible_host: 127.0.1.1, and no other machine reaches it at a loopback address",
+            "ansible_host: cannot use 127.0.1.1: other machines cannot reach a loopback address",
         ),
-        ({"ansible_host": "::1"}, "ansible_host: ::1, and no other machine reaches it at a loopback address"),
-        ({"cluster_address": "0.0.0.0"}, "cluster_address: 0.0.0.0, and that is not the address of a single machine"),
+        ({"ansible_host": "::1"}, "ansible_host: cannot use ::1: other machines cannot reach a loopback address"),
+        ({"cluster_address": "0.0.0.0"}, "cluster_address: cannot use 0.0.0.0: not a unicast address"),
         (
             {"cluster_address": Unresolved("no x")},
-            "cluster_address is set to a template that has no value (no x)",
+            "cannot evaluate cluster_address (no x)",
         ),
     ],
 )
@@ -223,7 +227,7 @@ def test_a_name_has_one_address_of_each_family():
     hosts["mesos-slave1"]["cluster_address"] = ["10.1.0.1", "fd00::1", "10.2.0.1"]
     (line,) = problems_of(hosts, groups)
     assert line.startswith(
-        "host mesos-slave1: cluster_address has 2 IPv4 addresses, 10.1.0.1 and 10.2.0.1: keep the one"
+        "host mesos-slave1: cluster_address has 2 IPv4 addresses (10.1.0.1, 10.2.0.1): keep only the address"
     )
     hosts["mesos-slave1"]["hosts_duplicates"] = "warn"
     assert problems_of(hosts, groups) == []
@@ -234,7 +238,7 @@ def test_one_of_several_addresses_is_shared():
     hosts["mesos-slave1"]["cluster_address"] = ["10.1.0.1", "fd00::1"]
     hosts["mesos-master1"]["cluster_address"] = ["10.1.0.2", "fd00::1"]
     (line,) = problems_of(hosts, groups)
-    assert line.startswith("hosts mesos-master1 and mesos-slave1 have the same address, fd00::1")
+    assert line.startswith("hosts mesos-master1 and mesos-slave1 have the same address (fd00::1)")
 
 
 def test_a_box_of_clients_may_have_ipv6_alone():
@@ -256,11 +260,11 @@ def test_a_name_that_no_hosts_file_takes():
 @pytest.mark.parametrize(
     ("aliases", "said"),
     [
-        (["www", "Mesos-Master1"], "hosts mesos-master1 and mesos-slave1 are all called mesos-master1"),
-        (["a b"], "host mesos-slave1: the name goes into every machine's hosts file, but 'a b' is not a host name"),
+        (["www", "Mesos-Master1"], "hosts mesos-master1 and mesos-slave1 share the name mesos-master1"),
+        (["a b"], "host mesos-slave1: invalid name for the hosts files: 'a b' is not a valid host name"),
         (
             ["localhost"],
-            "host mesos-slave1: the name goes into every machine's hosts file, but 'localhost' is reserved",
+            "host mesos-slave1: invalid name for the hosts files: 'localhost' is a reserved host name",
         ),
     ],
 )
@@ -290,8 +294,8 @@ def test_missing_and_shared_ids():
     hosts["zookeeper3"]["zookeeper_id"] = "2"
     missing, shared = problems_of(hosts, groups)
     assert missing.startswith("hosts zookeeper1, zookeeper5: zookeeper_id is not set")
-    assert missing.endswith("A server that already runs without it has 1")
-    assert shared == "hosts zookeeper2, zookeeper3: zookeeper_id is 2 on all of them: give each its own"
+    assert missing.endswith("A server that is already running without zookeeper_id has ID 1")
+    assert shared == "hosts zookeeper2, zookeeper3: duplicate zookeeper_id (2): set a unique ID on each host"
 
 
 def test_two_components_of_a_host_with_one_port():
@@ -301,7 +305,8 @@ def test_two_components_of_a_host_with_one_port():
     hosts["mesos-master1"]["mesos_slave_port"] = 5050
     (line,) = problems_of(hosts, groups)
     assert (
-        line == "host mesos-master1: mesos_master_port and mesos_slave_port are all 5050: give each a port of its own"
+        line
+        == "host mesos-master1: mesos_master_port and mesos_slave_port are set to the same port (5050): use a different port for each"
     )
 
 
@@ -310,19 +315,19 @@ def test_two_components_of_a_host_with_one_port():
     [
         (
             {"zookeeper_options": {"secureClientPort": 5050}},
-            "zookeeper_options.secureClientPort and mesos_master_port are all",
+            "zookeeper_options.secureClientPort and mesos_master_port are set to the same port",
         ),
         (
             {"mesos_master_port": 31005},
-            "mesos_master_port is 31005, and its agent gives the ports 31000-32000 to tasks",
+            "mesos_master_port (31005) is in the port range that the agent offers to tasks (31000-32000)",
         ),
         (
             {"mesos_slave_resources": {"ports": "[5000-5050, 6000-7000]"}},
-            "mesos_master_port is 5050, and its agent gives the ports 5000-5050 to tasks",
+            "mesos_master_port (5050) is in the port range that the agent offers to tasks (5000-5050)",
         ),
         (
             {"mesos_slave_resources": {"ports(*)": "[31000-32000]", "ports(web)": "[5000-5050]"}},
-            "mesos_master_port is 5050, and its agent gives the ports 5000-5050 to tasks",
+            "mesos_master_port (5050) is in the port range that the agent offers to tasks (5000-5050)",
         ),
     ],
 )
@@ -336,7 +341,7 @@ def test_a_port_out_of_range():
     hosts, groups = cluster()
     hosts["mesos-master1"]["mesos_master_port"] = 70000
     assert problems_of(hosts, groups) == [
-        "host mesos-master1: mesos_master_port is 70000: set it to a number from 1 to 65535"
+        "host mesos-master1: mesos_master_port (70000) is not a valid port: use a number from 1 to 65535"
     ]
 
 

@@ -61,47 +61,51 @@ def test_a_machine_as_it_should_be():
         (
             "unreachable",
             'Data could not be sent to "a". Make sure this host can be reached over ssh: ssh: connect to host: refused',
-            "does not answer at 10.0.0.1 (ansible_host): ssh: connect to host: refused: start the machine",
+            "unreachable at 10.0.0.1 (ssh: connect to host: refused): start the machine",
         ),
         (
             "become",
             "Missing sudo password",
-            "tasks cannot become root there (Missing sudo password): give the password",
+            "cannot become root (Missing sudo password): provide the sudo password",
         ),
         (
             "become",
             "Duplicate prompt.\n[sudo via ansible, key=abc] password:Sorry, try again.\n[sudo via ansible, key=abc] password:",
-            "tasks cannot become root there (Sorry, try again.): give the password of sudo with --ask-become-pass",
+            "cannot become root (Sorry, try again.): provide the sudo password with --ask-become-pass",
         ),
         (
             "become",
             "Premature end of stream.\n>>> Standard Error\n/bin/sh: 1: sudo: not found",
-            "tasks cannot become root there (/bin/sh: 1: sudo: not found): install sudo, or",
+            "cannot become root (/bin/sh: 1: sudo: not found): install sudo, or",
         ),
         (
             "python",
             "The module interpreter '/usr/bin/python3' was not found.",
-            "has no working Python (The module interpreter '/usr/bin/python3' was not found.): install the package python3",
+            "no working Python found (The module interpreter '/usr/bin/python3' was not found.): install the python3 package",
         ),
         (
             "failed",
             "failed to transfer file to /tmp/x /root/.ansible/tmp/ansible-tmp-1-2/AnsiballZ_machine_info.py:\n\n"
             "dd: error writing '/root/.ansible/tmp/ansible-tmp-1-2/AnsiballZ_machine_info.py': No space left on device\n"
             "1+0 records in\n0+0 records out\n0 bytes copied, 0.000148839 s, 0.0 kB/s\n",
-            "no space left on device there, in /root/.ansible/tmp: free or repair that disk",
+            "cannot write to /root/.ansible/tmp (No space left on device): free up space or repair the disk",
         ),
         (
             "unreachable",
             "Failed to create temporary directory. mkdir: cannot create directory \u2018/home/ann/.ansible/tmp/ansible-tmp-1\u2019: "
             "Read-only file system",
-            "read-only file system there, in /home/ann/.ansible/tmp: free or repair that disk",
+            "cannot write to /home/ann/.ansible/tmp (Read-only file system): free up space or repair the disk",
         ),
         (
             "failed",
             "OSError: [Errno 28] No space left on device",
-            "no space left on device there, in the directory for Ansible's files: free or repair that disk",
+            "cannot write to Ansible's remote temp directory (No space left on device): free up space or repair the disk",
         ),
-        ("failed", "/proc/net/tcp is missing", "cannot be inspected (/proc/net/tcp is missing): `ansible a -m"),
+        (
+            "failed",
+            "/proc/net/tcp is missing",
+            "failed to inspect the machine (/proc/net/tcp is missing): run `ansible a -m",
+        ),
     ],
 )
 def test_a_machine_that_cannot_be_asked(kind, reason, said):
@@ -120,22 +124,26 @@ def test_releases_that_are_taken(version):
         (
             "system",
             {"id": "debian", "version": "11", "name": "Debian 11"},
-            "runs Debian 11, and the roles support only",
+            "unsupported operating system (Debian 11): use",
         ),
-        ("system", {"id": "debian", "version": "", "name": "Debian trixie/sid"}, "runs Debian trixie/sid, and"),
-        ("system", {"id": "ubuntu", "version": "24.04", "name": "Ubuntu 24.04"}, "Debian 12 and 13: use one of these"),
-        ("system", {"id": "", "version": "", "name": ""}, "runs an unknown system"),
-        ("service_manager", "sysvinit", "its services are run by sysvinit"),
+        (
+            "system",
+            {"id": "debian", "version": "", "name": "Debian trixie/sid"},
+            "unsupported operating system (Debian trixie/sid)",
+        ),
+        ("system", {"id": "ubuntu", "version": "24.04", "name": "Ubuntu 24.04"}, "(Ubuntu 24.04): use Debian 12 or 13"),
+        ("system", {"id": "", "version": "", "name": ""}, "unsupported operating system (unknown)"),
+        ("service_manager", "sysvinit", "unsupported service manager (sysvinit)"),
         (
             "user",
             {"name": "debian", "id": 1000},
-            "tasks run there as debian, and the roles need root: set ansible_become",
+            "tasks run as user debian, but the roles require root: set ansible_become",
         ),
-        ("architecture", "riscv64", "its processor is riscv64"),
+        ("architecture", "riscv64", "unsupported CPU architecture (riscv64)"),
         (
             "python",
             {"version": "3.8.10", "executable": "/usr/bin/python3"},
-            "its Python is 3.8.10: install 3.9 or newer",
+            "Python 3.8.10 is too old: install 3.9 or later",
         ),
     ],
 )
@@ -155,10 +163,10 @@ def test_another_system(fact, value, said):
         ({"ansible_host": "203.0.113.9", "hosts_candidates": ["inner_address"]}, None),
         (
             {"cluster_address": "10.0.0.2"},
-            "cluster_address is 10.0.0.2, which no interface of the machine has (it has 10.0.",
+            "cluster_address (10.0.0.2) is not assigned to any interface (addresses found: 10.0.",
         ),
-        ({"ansible_host": "203.0.113.9"}, "ansible_host is 203.0.113.9, which no interface"),
-        ({"cluster_address": ["10.0.0.1", "fd00::2"]}, "cluster_address is fd00::2, which no interface"),
+        ({"ansible_host": "203.0.113.9"}, "ansible_host (203.0.113.9) is not assigned to any interface"),
+        ({"cluster_address": ["10.0.0.1", "fd00::2"]}, "cluster_address (fd00::2) is not assigned to any interface"),
     ],
 )
 def test_an_address_that_the_machine_has_or_has_not(variables, said):
@@ -168,7 +176,7 @@ def test_an_address_that_the_machine_has_or_has_not(variables, said):
     else:
         (line,) = lines
         assert line.startswith(f"host a: {said}")
-        assert "set cluster_address to the address at which its peers reach it" in line
+        assert "set cluster_address to the address that other machines use to reach this one" in line
 
 
 def test_addresses_that_are_not_told():
@@ -180,12 +188,12 @@ def test_addresses_that_are_not_told():
     [
         (256, ["zookeeper"], {}, None),
         (None, ["zookeeper"], {}, None),
-        (255, ["zookeeper"], {}, "has 255 MiB of memory, and its components need 256 (zookeeper 256)"),
+        (255, ["zookeeper"], {}, "has 255 MiB, but its components need 256 MiB (zookeeper: 256)"),
         (
             400,
             ["zookeeper", "mesos_master", "mesos_slave"],
             {},
-            "need 512 (zookeeper 256, mesos_master 128, mesos_slave 128)",
+            "need 512 MiB (zookeeper: 256, mesos_master: 128, mesos_slave: 128)",
         ),
         (2000, ["zookeeper"], {"zookeeper_java_options": "-Xmx512m -Xmx4G"}, "lower -Xmx in zookeeper_java_options"),
         (200, ["aurora_scheduler"], {"aurora_scheduler_java_options": "-Xmx512m"}, None),
@@ -193,7 +201,7 @@ def test_addresses_that_are_not_told():
             200,
             ["aurora_scheduler"],
             {"aurora_scheduler_java_options": "-Xmx524288k", "aurora_scheduler_java_home": "/opt/jdk8"},
-            "need 512 (aurora_scheduler 512)",
+            "need 512 MiB (aurora_scheduler: 512)",
         ),
     ],
 )
@@ -203,7 +211,7 @@ def test_memory(memory, components, variables, said):
         assert lines == []
     else:
         (line,) = lines
-        assert line.startswith("host a: has ")
+        assert line.startswith("host a: not enough memory: the machine has ")
         assert said in line
 
 
@@ -213,9 +221,12 @@ def test_memory(memory, components, variables, said):
         ({}, None),
         ({"free_mb": 64}, None),
         ({"files_left": None}, None),
-        ({"free_mb": 3}, "the file system of /var/lib has 3 MiB left: make room, or set another place"),
-        ({"files_left": 0}, "the file system of /var/lib takes no more files"),
-        ({"read_only": True}, "the file system of /var/lib is read-only"),
+        (
+            {"free_mb": 3},
+            "the file system containing /var/lib has only 3 MiB free: free up space, or use a different directory",
+        ),
+        ({"files_left": 0}, "the file system containing /var/lib has run out of inodes"),
+        ({"read_only": True}, "the file system containing /var/lib is read-only"),
     ],
 )
 def test_a_disk_without_room(state, said):
@@ -224,7 +235,7 @@ def test_a_disk_without_room(state, said):
         assert lines == []
     else:
         (line,) = lines
-        assert line.startswith("host a: zookeeper_data_dir is /var/lib/zookeeper, and ")
+        assert line.startswith("host a: zookeeper_data_dir (/var/lib/zookeeper): ")
         assert said in line
 
 
@@ -235,7 +246,8 @@ def test_a_full_disk_is_told_once():
 
 
 @pytest.mark.parametrize(
-    ("offset", "said"), [(-29, None), (3600.2, "3600 s ahead of this"), (-7200.0, "7200 s behind this")]
+    ("offset", "said"),
+    [(-29, None), (3600.2, "3600 s ahead of the controller"), (-7200.0, "7200 s behind the controller")],
 )
 def test_a_clock_is_worth_a_warning(offset, said):
     problems, warnings = said_of({"clock_offset": offset})
@@ -244,20 +256,25 @@ def test_a_clock_is_worth_a_warning(offset, said):
         assert warnings == []
     else:
         (line,) = warnings
-        assert line.startswith("host a: its clock is ")
+        assert line.startswith("host a: the clock is ")
         assert said in line
 
 
 def test_ports_are_not_seen_by_other_users_than_root():
     machine = {"listening": [NGINX], "user": {"name": "debian", "id": 1000}}
     (line,) = said_of(machine, components=["mesos_master"])[0]
-    assert "tasks run there as debian" in line
+    assert "tasks run as user debian" in line
 
 
 @pytest.mark.parametrize(
     ("groups", "variables", "listening", "said"),
     [
-        (["mesos_master"], {}, [NGINX], "port 5050 (mesos_master_port) is held by nginx (pid 812, unit nginx.service)"),
+        (
+            ["mesos_master"],
+            {},
+            [NGINX],
+            "port 5050 (mesos_master_port) is already in use by nginx (pid 812, unit nginx.service)",
+        ),
         (["mesos_master"], {}, [{**NGINX, "unit": "mesos-master.service"}], None),
         (["mesos_master"], {"mesos_master_port": 5055}, [NGINX], None),
         (["mesos_master"], {"mesos_master_port": "5055"}, [{**NGINX, "port": 5055}], "port 5055 (mesos_master_port)"),
@@ -275,7 +292,7 @@ def test_ports_are_not_seen_by_other_users_than_root():
             [NGINX],
             None,
         ),
-        (["mesos_master"], {}, [{**NGINX, "pid": None, "command": None, "unit": None}], "held by an unknown process"),
+        (["mesos_master"], {}, [{**NGINX, "pid": None, "command": None, "unit": None}], "in use by an unknown process"),
     ],
 )
 def test_ports(groups, variables, listening, said):
@@ -296,12 +313,12 @@ def test_ports(groups, variables, listening, said):
         ({}, [], None),
         ({"mesos_slave_launcher": "auto"}, [], None),
         ({"mesos_slave_launcher": "linux"}, V1, None),
-        ({"mesos_slave_launcher": "linux"}, [], "mesos_slave_launcher is linux"),
+        ({"mesos_slave_launcher": "linux"}, [], "mesos_slave_launcher is set to linux"),
         ({"mesos_slave_images": "mesos"}, V1, None),
-        ({"mesos_slave_images": "mesos"}, [], "mesos_slave_images is mesos"),
+        ({"mesos_slave_images": "mesos"}, [], "mesos_slave_images is set to mesos"),
         ({"mesos_slave_isolation": ["posix/cpu"]}, [], None),
         ({"mesos_slave_isolation": ["cgroups/cpu", "cgroups/mem"]}, V1, None),
-        ({"mesos_slave_isolation": ["cgroups/cpu", "posix/mem"]}, [], "mesos_slave_isolation asks for cgroups/cpu,"),
+        ({"mesos_slave_isolation": ["cgroups/cpu", "posix/mem"]}, [], "mesos_slave_isolation includes cgroups/cpu,"),
     ],
 )
 def test_cgroups(variables, writable, said):
@@ -311,7 +328,7 @@ def test_cgroups(variables, writable, said):
     else:
         (line,) = lines
         assert line.startswith(f"host a: {said}")
-        assert "no writable hierarchy of it for cpu, cpuacct, freezer, memory" in line
+        assert "no writable v1 hierarchy for cpu, cpuacct, freezer, memory" in line
 
 
 CLUSTERD = {"aurora_cluster_mesos_distribution": "clusterd"}
@@ -327,11 +344,16 @@ SIDE_BY_SIDE = {"cgroup2": "/sys/fs/cgroup/unified", "cgroup_controllers": V1}
         ({"cgroup_controllers": V1}, CLUSTERD, ["mesos_slave"], ""),
         (SIDE_BY_SIDE, {}, ["mesos_slave"], ""),
         (SIDE_BY_SIDE, CLUSTERD, ["mesos_master"], ""),
-        (SIDE_BY_SIDE, CLUSTERD, ["mesos_slave"], "has cgroup version 2 at /sys/fs/cgroup/unified beside version 1"),
-        ({"system": TRIXIE}, CLUSTERD, ["mesos_master"], "cannot have clusterd on Debian 13"),
+        (SIDE_BY_SIDE, CLUSTERD, ["mesos_slave"], "cgroup v2 is mounted at /sys/fs/cgroup/unified alongside cgroup v1"),
+        ({"system": TRIXIE}, CLUSTERD, ["mesos_master"], "clusterd has no upstream package for Debian 13"),
         ({"system": TRIXIE}, OWN_SOURCE, ["mesos_master"], ""),
         ({"system": TRIXIE}, CLUSTERD, ["aurora_scheduler"], ""),
-        ({}, {**CLUSTERD, "update_machines_release": "trixie"}, ["mesos_slave"], "cannot have clusterd on Debian 13"),
+        (
+            {},
+            {**CLUSTERD, "update_machines_release": "trixie"},
+            ["mesos_slave"],
+            "clusterd has no upstream package for Debian 13",
+        ),
     ],
 )
 def test_where_clusterd_cannot_run(machine, variables, components, said):
@@ -345,13 +367,13 @@ def test_where_clusterd_cannot_run(machine, variables, components, said):
 def test_a_system_that_is_not_supported_is_told_once():
     ubuntu = {"system": {"id": "ubuntu", "version": "22.04", "name": "Ubuntu 22.04"}}
     (line,) = said_of(ubuntu, {}, ["mesos_master", "mesos_slave"])[0]
-    assert line.startswith("host a: runs Ubuntu 22.04, and the roles support only Debian 12 and 13")
+    assert line.startswith("host a: unsupported operating system (Ubuntu 22.04): use Debian 12 or 13")
 
 
 def test_a_proxy_that_refuses():
     (line,), _warnings = said_of({"silent_proxies": {"proxy:3128": "Connection refused"}})
     assert line.startswith(
-        "host a: aurora_cluster_proxy names proxy:3128, which it cannot reach (Connection refused): start"
+        "host a: cannot reach the proxy at proxy:3128 (Connection refused): start the proxy, or correct aurora_cluster_proxy"
     )
 
 
@@ -361,15 +383,15 @@ def test_debian_13_is_not_told_to_boot_with_cgroup_version_1(what):
     told = {
         system: said_of({"system": {**TRIXIE, "version": system}}, what, ["mesos_slave"])[0] for system in ("12", "13")
     }
-    assert ["boot it with" in line for lines in told.values() for line in lines] == [True, False]
-    assert "Debian 13 cannot limit memory with it, so set" in told["13"][0]
+    assert ["boot with" in line for lines in told.values() for line in lines] == [True, False]
+    assert "Debian 13 cannot limit memory with cgroup v1, so set" in told["13"][0]
 
 
 def test_a_debian_13_that_limits_no_task():
     booted = {"system": TRIXIE, "cgroup_controllers": ["cpu", "cpuacct", "freezer"]}
     problems, (warning,) = said_of(booted, {}, ["mesos_slave"])
     assert problems == []
-    assert "remove systemd.unified_cgroup_hierarchy=0 from the kernel's command line" in warning
+    assert "remove systemd.unified_cgroup_hierarchy=0 from the kernel command line" in warning
     assert said_of({"system": TRIXIE}, {}, ["mesos_slave"]) == ([], [])
 
 
@@ -387,9 +409,9 @@ def test_a_disk_from_which_no_program_starts(noexec, components, refused):
     assert len(problems) == refused
     for line in problems:
         assert line.startswith(
-            "host a: mesos_slave_work_dir is /var/lib/mesos/agent, and the file system of /var/lib does not allow programs"
+            "host a: mesos_slave_work_dir (/var/lib/mesos/agent): the file system containing /var/lib is mounted noexec"
         )
-        assert "remount it with exec, or set another place" in line
+        assert "remount it with exec, or use a different directory" in line
 
 
 @pytest.mark.parametrize(
@@ -397,10 +419,10 @@ def test_a_disk_from_which_no_program_starts(noexec, components, refused):
     [
         ({}, None),
         ({"mem": 2000, "disk": 9000, "ports": "[31000-32767]"}, None),
-        ({"mem": 900000}, "mem is 900000, and the machine has 2000 MiB of memory"),
-        ({"mem(web)": 1500, "mem(*)": 1500}, "mem is 3000, and the machine has 2000 MiB of memory"),
-        ({"disk": 9000000}, "disk is 9000000, and the machine has 9000 MiB of disk at /var/lib"),
-        ({"ports(web)": "[31000-33000]"}, "Linux takes the ports 32768-33000 for outgoing connections"),
+        ({"mem": 900000}, "mem is 900000, but the machine has only 2000 MiB of memory"),
+        ({"mem(web)": 1500, "mem(*)": 1500}, "mem is 3000, but the machine has only 2000 MiB of memory"),
+        ({"disk": 9000000}, "disk is 9000000, but the machine has only 9000 MiB of disk space at /var/lib"),
+        ({"ports(web)": "[31000-33000]"}, "Linux uses ports 32768-33000 for outgoing connections"),
     ],
 )
 def test_more_than_the_machine_has(resources, said):

@@ -36,19 +36,23 @@ def test_no_address_is_needed(variables, switch):
 @pytest.mark.parametrize(
     ("variables", "everywhere", "said"),
     [
-        ({}, {"hosts_manage": True}, "has no address: set ansible_host"),
+        ({}, {"hosts_manage": True}, "no address is configured: set ansible_host"),
         ({"cluster_address": "10.0.0.999"}, {"hosts_manage": False}, "cluster_address: '10.0.0.999' is not"),
-        ({"cluster_address": "127.0.0.1"}, {"hosts_manage": False}, "cluster_address: 127.0.0.1, and no other machine"),
+        (
+            {"cluster_address": "127.0.0.1"},
+            {"hosts_manage": False},
+            "cluster_address: cannot use 127.0.0.1: other machines cannot reach",
+        ),
         ({"cluster_address": ["agent1"]}, {"hosts_manage": False}, "cluster_address: 'agent1' is not"),
         (
             {},
             {"hosts_manage": False, "firewall_enabled": True},
-            "has no address, but must have one with firewall_enabled",
+            "no address is configured, but one is required for firewall_enabled",
         ),
         (
             {},
             {"hosts_manage": False, "aurora_cluster_security": "tls"},
-            "has no address, but must have one with aurora_cluster_security: tls",
+            "no address is configured, but one is required for aurora_cluster_security: tls",
         ),
     ],
 )
@@ -69,14 +73,16 @@ def test_a_machine_without_an_address_may_be_left_out(variables, word):
     preflight.check_left_out(hosts, warnings)
     assert problems.lines() == []
     (line,) = warnings.lines()
-    assert line.startswith("host mesos-slave1: has no address, so the hosts files leave it out (hosts_on_missing)")
+    assert line.startswith(
+        "host mesos-slave1: no address is configured, so the host is omitted from the hosts files (hosts_on_missing)"
+    )
 
 
 @pytest.mark.parametrize(
     ("variables", "said"),
     [
         ({"cluster_address": "agent1.example.org"}, "cluster_address: 'agent1.example.org' is not"),
-        ({"hosts_candidates": ["private_ip"]}, "has no address"),
+        ({"hosts_candidates": ["private_ip"]}, "no address is configured"),
     ],
 )
 def test_what_is_no_missing_address_is_told_all_the_same(variables, said):
@@ -89,7 +95,7 @@ def test_never_are_all_left_out():
     hosts = {host: {"hosts_on_missing": "warn"} for host in hosts}
     problems = Problems(hosts)
     inventory.check_inventory(hosts, groups, {}, problems)
-    assert "all 5 hosts: has no address: set ansible_host, or cluster_address" in problems.lines()[0]
+    assert "all 5 hosts: no address is configured: set ansible_host, or cluster_address" in problems.lines()[0]
     assert "If all names are in DNS, set hosts_manage to false instead" in problems.lines()[0]
 
 
@@ -97,7 +103,12 @@ def test_never_are_all_left_out():
     ("needed", "said"),
     [
         (["a"], []),
-        (["b", "c"], ["host a: finds no IPv4 address for b, and the inventory has none for the hosts files: put the"]),
+        (
+            ["b", "c"],
+            [
+                "host a: cannot resolve b to an IPv4 address, and the inventory provides no address for the hosts files: add the"
+            ],
+        ),
     ],
 )
 def test_a_name_that_hosts_files_leave_out_is_asked_for_where_the_cluster_needs_it(needed, said):
@@ -115,11 +126,19 @@ def test_a_name_that_hosts_files_leave_out_is_asked_for_where_the_cluster_needs_
         (
             {"a": ["10.0.0.1"], "c": [], "b": []},
             False,
-            "finds no IPv4 address for b, c, and hosts_manage is false: put",
+            "cannot resolve b, c to an IPv4 address, and hosts_manage is false: add",
         ),
-        ({"a": []}, False, "finds no IPv4 address for a, and"),
-        ({"a": ["127.0.1.1", "10.0.0.1"]}, False, "its own name resolves to 127.0.1.1 there, where no other machine"),
-        ({"a": ["10.0.0.7"]}, False, "its own name resolves to 10.0.0.7 there, which no interface of the machine has"),
+        ({"a": []}, False, "cannot resolve a to an IPv4 address, and"),
+        (
+            {"a": ["127.0.1.1", "10.0.0.1"]},
+            False,
+            "the machine resolves its own name to 127.0.1.1, so other machines cannot reach",
+        ),
+        (
+            {"a": ["10.0.0.7"]},
+            False,
+            "the machine resolves its own name to 10.0.0.7, which is not assigned to any interface",
+        ),
     ],
 )
 def test_machines_know_each_other_s_names(names, alone, said):

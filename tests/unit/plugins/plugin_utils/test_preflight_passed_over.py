@@ -60,7 +60,7 @@ def test_a_name_that_counts(variable, name):
 def test_a_server_that_would_write_its_own_settings(value, refused):
     lines = problems_of(zookeeper_options={"reconfigEnabled": value})
     assert len(lines) == refused
-    assert all("change the members with aurora.cluster.resize" in line for line in lines)
+    assert all("use aurora.cluster.resize to add or remove members" in line for line in lines)
 
 
 def test_what_the_roles_and_the_tables_of_types_name_is_known():

@@ -28,10 +28,10 @@ def test_one_component_s_directory_in_that_of_another():
     groups["mesos_master"] = groups["mesos_slave"]
     host = groups["mesos_slave"][0]
     hosts[host]["mesos_master_work_dir"] = "/var/lib/mesos"
-    found = [line for line in problems_of(hosts, groups) if "lies in" in line]
+    found = [line for line in problems_of(hosts, groups) if "is inside" in line]
     assert found == [
-        f"host {host}: mesos_slave_work_dir is /var/lib/mesos/agent, which lies in /var/lib/mesos (mesos_master_work_dir): "
-        "give each a directory outside the other's"
+        f"host {host}: mesos_slave_work_dir (/var/lib/mesos/agent) is inside mesos_master_work_dir (/var/lib/mesos): "
+        "use directories that are not nested"
     ]
 
 
@@ -49,10 +49,10 @@ def test_state_where_an_archive_is_unpacked(path, method, refused):
     hosts["mesos-master1"].update(mesos_master_work_dir=path, mesos_master_install_method=method)
     problems = Problems(hosts)
     directories.check_archives(hosts, groups, load_roles(), problems)
-    assert [line.split(", ")[0] for line in problems.lines()] == [
-        f"host mesos-master1: mesos_master_work_dir is {path}"
+    assert [line.split(" is inside ")[0] for line in problems.lines()] == [
+        f"host mesos-master1: mesos_master_work_dir ({path})"
     ] * refused
-    assert all(line.endswith("The playbook plan then says how to move the data") for line in problems.lines())
+    assert all(line.endswith("The plan playbook will then explain how to move the data") for line in problems.lines())
 
 
 @pytest.mark.parametrize(
@@ -81,9 +81,9 @@ def test_programs_and_settings_that_the_unit_hides(host, variables, hidden_by):
     hosts, groups = cluster()
     hosts[host].update(variables)
     lines = problems_of(hosts, groups)
-    assert [f"{next(iter(variables))} is /" in line and f"cannot use ({hidden_by})" in line for line in lines] == [
-        True
-    ] * bool(hidden_by)
+    assert [
+        f"cannot use {next(iter(variables))} (/" in line and f"systemd setting {hidden_by}:" in line for line in lines
+    ] == [True] * bool(hidden_by)
 
 
 def test_what_the_hosts_files_of_all_machines_take_from_one():
@@ -97,7 +97,7 @@ def test_a_server_that_is_one_too_far():
     hosts, groups = cluster(zookeeper=3)
     hosts["mesos-master1"]["mesos_master_zk"] = "zk://zookeeper1:2181,zookeeper2:2181,zookeeper4:2181/mesos"
     (line,) = problems_of(hosts, groups)
-    assert "mesos_master_zk names zookeeper4 beside zookeeper1, zookeeper2, and no machine has that name" in line
+    assert "mesos_master_zk lists zookeeper4 (not in the inventory) alongside zookeeper1, zookeeper2:" in line
     hosts["mesos-master1"]["mesos_master_zk"] = "zk://other1:2181,other2:2181/mesos"
     assert problems_of(hosts, groups) == []
 
@@ -134,8 +134,8 @@ def test_schedulers_that_ask_different_zookeepers(endpoints, refused):
 @pytest.mark.parametrize(
     ("master", "said"),
     [
-        ("mesos-master1:5055", "names mesos-master1:5055, where the master listens on 5050"),
-        ("zookeeper1:5050", "names zookeeper1, which is not in the group mesos_master"),
+        ("mesos-master1:5055", "points to mesos-master1:5055, but the master listens on port 5050"),
+        ("zookeeper1:5050", "points to zookeeper1, which is not in group mesos_master"),
         ("mesos-master1:5050", None),
         ("elsewhere:5055", None),
     ],
@@ -152,7 +152,9 @@ def test_an_ensemble_that_nobody_else_reaches(size, address, refused):
     hosts, groups = cluster(zookeeper=size)
     hosts["zookeeper1"]["zookeeper_options"] = {"clientPortAddress": address}
     lines = problems_of(hosts, groups)
-    assert ["clientPortAddress is 127.0.0.1, where no other machine" in line for line in lines] == [True] * refused
+    assert ["clientPortAddress (127.0.0.1) is a loopback address, so other machines" in line for line in lines] == [
+        True
+    ] * refused
 
 
 @pytest.mark.parametrize(
@@ -170,14 +172,14 @@ def test_a_packaged_executor_that_is_not_where_the_schedulers_look(variables, wa
     hosts["mesos-slave1"].update(variables)
     warnings = Problems(hosts)
     preflight.check_packaged_executor(hosts, groups, load_roles().defaults, warnings)
-    assert ["schedulers look for /opt/x/thermos" in line for line in warnings.lines()] == [True] * warned
+    assert ["schedulers expect it at /opt/x/thermos" in line for line in warnings.lines()] == [True] * warned
 
 
 def test_a_name_that_another_member_has_by_default():
     hosts, groups = cluster(mesos_slave=2)
     hosts["mesos-slave1"]["mesos_slave_hostname"] = "mesos-slave2"
     (line,) = problems_of(hosts, groups)
-    assert line.startswith("hosts mesos-slave1, mesos-slave2: mesos_slave_hostname is mesos-slave2 on all of them")
+    assert line.startswith("hosts mesos-slave1, mesos-slave2: duplicate mesos_slave_hostname (mesos-slave2)")
 
 
 @pytest.mark.parametrize(
@@ -204,7 +206,7 @@ def test_every_form_of_sha256sum_is_read(tmp_path, form):
 def test_a_list_without_checksums_is_none(tmp_path):
     """PowerShell shows such a table. The directory would seem to be complete."""
     (tmp_path / "SHA256SUMS").write_text(f"Algorithm  Hash  Path\nSHA256  {hashlib.sha256(b'a').hexdigest()}  a.deb\n")
-    assert "has a checksum and a name as sha256sum writes them" in sources.incomplete(str(tmp_path))
+    assert "has no lines in sha256sum format" in sources.incomplete(str(tmp_path))
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "latin-1"])
@@ -223,7 +225,7 @@ def test_the_administrators_client_has_upstreams_name_or_ours(tmp_path, admin):
     path = str(make_archive(tmp_path / "tools.tar.gz", "bin/kaurora.pex", f"bin/{admin}"))
     assert _archives.layout_problem(path, ["devtools"], {}) == ""
     other = str(make_archive(tmp_path / "other.tar.gz", "bin/kaurora.pex"))
-    assert "which has no bin/kaurora_admin.pex below" in _archives.layout_problem(other, ["devtools"], {})
+    assert "which is missing bin/kaurora_admin.pex under" in _archives.layout_problem(other, ["devtools"], {})
 
 
 @pytest.mark.parametrize("text", ["", '{"scheduler": {"file"', "[1]"])

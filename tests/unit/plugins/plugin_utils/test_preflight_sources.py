@@ -48,7 +48,7 @@ def test_a_source_that_is_not_known_yet():
 
 def test_a_blank_at_the_end_of_a_path_is_seen():
     (line,) = problems_of(mesos_master_package_source={"directory": "/srv/packages "})
-    assert "directory is '/srv/packages ', which is not a directory" in line
+    assert "directory ('/srv/packages ') is not a directory" in line
 
 
 def test_a_directory_of_packages(tmp_path):
@@ -57,18 +57,18 @@ def test_a_directory_of_packages(tmp_path):
     def lines(**more):
         return problems_of(mesos_master_package_source={"directory": str(place)}, **more)
 
-    assert "is not a directory on this computer" in lines()[0]
+    assert "is not a directory on the controller" in lines()[0]
     place.mkdir()
     make_deb(place / "other_1_all.deb", "other", "1")
     assert lines() == [
-        f"host a: mesos_master_package_source.directory is {place}, which holds other but not mesos: put it there, or set "
+        f"host a: mesos_master_package_source.directory: {place} contains other but not mesos: add the mesos package, or change "
         "mesos_master_package_name"
     ]
     for number in range(10):
         make_deb(place / f"other{number}.deb", f"other{number}", "1")
-    assert "which holds 11 packages but not mesos: put it there" in lines()[0]
+    assert "contains 11 packages but not mesos: add the mesos package" in lines()[0]
     make_deb(place / "mesos_1.9.0-1_amd64.deb", "mesos", "1:1.9.0-1")
-    assert "holds mesos 1:1.9.0-1 but not 1.11.0-1" in lines()[0]
+    assert "contains mesos 1:1.9.0-1 but not 1.11.0-1" in lines()[0]
     assert lines(mesos_master_package_version="1:1.9.*") == []
     make_deb(place / "whatever.deb", "mesos", "1.11.0-1")
     assert lines() == []
@@ -77,18 +77,18 @@ def test_a_directory_of_packages(tmp_path):
 def test_the_source_of_all_components(tmp_path):
     (line,) = problems_of(aurora_cluster_packages={"directory": str(tmp_path)})
     assert line.startswith(
-        f"host a: aurora_cluster_packages.directory is {tmp_path}, which holds no package, so not mesos either"
+        f"host a: aurora_cluster_packages.directory: {tmp_path} contains no packages: add the mesos package"
     )
     make_deb(tmp_path / "mesos.deb", "mesos", "1.11.0-1")
     assert problems_of(aurora_cluster_packages={"directory": str(tmp_path)}) == []
     (line,) = problems_of(aurora_cluster_packages={}, mesos_master_package_source={"directory": "/no/such"})
-    assert "mesos_master_package_source.directory is /no/such" in line
+    assert "mesos_master_package_source.directory (/no/such)" in line
 
 
 def test_what_a_package_says_counts_and_not_its_file_s_name(tmp_path):
     make_deb(tmp_path / "mesos_1.11.0-1_amd64.deb", "mesos-dev", "1.11.0-1")
     (line,) = problems_of(mesos_master_package_source={"directory": str(tmp_path)})
-    assert "which holds mesos-dev but not mesos" in line
+    assert "contains mesos-dev but not mesos" in line
 
 
 def test_an_epoch_that_the_file_s_name_leaves_out(tmp_path):
@@ -96,19 +96,22 @@ def test_an_epoch_that_the_file_s_name_leaves_out(tmp_path):
     source = {"directory": str(tmp_path)}
     assert problems_of(mesos_master_package_source=source, mesos_master_package_version="1:1.11.0-3") == []
     (line,) = problems_of(mesos_master_package_source=source, mesos_master_package_version="1.11.0-3")
-    assert "holds mesos 1:1.11.0-3 but not 1.11.0-3" in line
+    assert "contains mesos 1:1.11.0-3 but not 1.11.0-3" in line
 
 
 def test_a_file_in_the_directory_that_is_no_package(tmp_path):
     make_deb(tmp_path / "mesos.deb", "mesos", "1.11.0-1")
     (tmp_path / "page.deb").write_text("<html>404</html>")
     (line,) = problems_of(mesos_master_package_source={"directory": str(tmp_path)})
-    assert "whose page.deb is not a Debian package (it is no ar archive): fetch the file again, or remove it" in line
+    assert (
+        f"page.deb in {tmp_path} is not a Debian package (not an ar archive): download the file again, or remove it"
+        in line
+    )
 
 
 def test_a_relative_place_is_refused():
     (line,) = problems_of(mesos_master_package_source={"directory": "packages"})
-    assert "mesos_master_package_source.directory is packages: write the absolute path" in line
+    assert "mesos_master_package_source.directory (packages) must be an absolute path" in line
 
 
 def test_a_package_file_and_its_checksum(tmp_path):
@@ -118,14 +121,14 @@ def test_a_package_file_and_its_checksum(tmp_path):
         return problems_of(mesos_master_package_source={"deb": str(file), **source})
 
     assert lines() == [
-        f"host a: mesos_master_package_source.checksum is not set: set it to sha256: and the checksum of {file}"
+        f"host a: mesos_master_package_source.checksum is not set: specify the checksum of {file} as sha256:<checksum>"
     ]
-    assert "write it as sha256: and 64 hexadecimal digits" in lines(checksum="md5:123")[0]
-    assert "is not a file on this computer" in lines(checksum="sha256:" + "0" * 64)[0]
+    assert "expected 'sha256:' followed by 64 hexadecimal digits" in lines(checksum="md5:123")[0]
+    assert "is not a file on the controller" in lines(checksum="sha256:" + "0" * 64)[0]
     make_deb(file, "mesos", "1.11.0-1")
     (line,) = lines(checksum="sha256:" + "0" * 64)
     assert line.startswith(
-        f"host a: mesos_master_package_source.checksum does not match: {file} has {checksum_of(file)}"
+        f"host a: mesos_master_package_source.checksum does not match: {file} has checksum {checksum_of(file)}"
     )
     assert lines(checksum=checksum_of(file)) == []
     assert lines(checksum=checksum_of(file).upper().replace("SHA256", "sha256")) == []
@@ -134,11 +137,15 @@ def test_a_package_file_and_its_checksum(tmp_path):
 @pytest.mark.parametrize(
     ("name", "version", "said"),
     [
-        ("mesos", "1.9.0", ", mesos 1.9.0 and not 1.11.0-1: set mesos_master_package_version, or name another file"),
+        (
+            "mesos",
+            "1.9.0",
+            " contains mesos 1.9.0, expected 1.11.0-1: change mesos_master_package_version, or specify a different file",
+        ),
         (
             "mesos-dev",
             "1.11.0-1",
-            ", the package mesos-dev and not mesos: set mesos_master_package_name, or name another",
+            " contains package mesos-dev, expected mesos: change mesos_master_package_name, or specify a different",
         ),
     ],
 )
@@ -152,7 +159,7 @@ def test_a_package_file_that_is_no_package(tmp_path):
     file = tmp_path / "mesos.deb"
     file.write_text("<html>404</html>")
     (line,) = problems_of(mesos_master_package_source={"deb": str(file), "checksum": checksum_of(file)})
-    assert line.endswith(f"{file}, which is not a Debian package (it is no ar archive): set it to one")
+    assert line.endswith(f"{file} is not a Debian package (not an ar archive): specify a valid .deb file")
 
 
 def test_a_url_is_checked_when_it_is_downloaded():
@@ -163,15 +170,18 @@ def test_a_url_is_checked_when_it_is_downloaded():
 
 def test_two_sources_at_once():
     (line,) = problems_of(mesos_master_package_source={"url": "https://example.org", "directory": "/x"})
-    assert "mesos_master_package_source names url and directory: give it one of" in line
+    assert (
+        "mesos_master_package_source must specify exactly one of url, directory or deb (found url and directory)"
+        in line
+    )
     (line,) = problems_of(mesos_master_package_source={"checksum": "sha256:0"})
-    assert "names no source" in line
+    assert "must specify exactly one of url, directory or deb (found none)" in line
 
 
 def test_an_archive(tmp_path):
     archive = {"mesos_master_install_method": "archive"}
     assert problems_of(**archive) == [
-        "host a: mesos_master_archive_url is not set: set it to a path on this computer or a URL"
+        "host a: mesos_master_archive_url is not set: specify a URL or a path on the controller"
     ]
     file = tmp_path / "mesos.tar.gz"
     make_archive(file, "sbin/mesos-master")
@@ -191,8 +201,8 @@ def test_an_archive_with_another_layout(tmp_path):
 
     file = make_archive(tmp_path / "flat.tar.gz", "mesos-master")
     assert lines(file) == [
-        f"host a: mesos_master_archive_url is {file}, which has no sbin/mesos-master below its topmost directory: pack it again with all files, or "
-        "set mesos_master_program"
+        f"host a: mesos_master_archive_url is {file}, which is missing sbin/mesos-master under its top-level directory: "
+        "rebuild the archive with all required files, or set mesos_master_program"
     ]
     assert lines(file, mesos_master_program="/opt/mesos/mesos-master") == []
     (tmp_path / "page.tar").write_text("<html>404</html>")
@@ -204,7 +214,7 @@ def test_an_archive_with_another_layout(tmp_path):
 def test_an_archive_that_was_built(tmp_path):
     wish = {"mesos_master_install_method": "archive", "aurora_cluster_builds": str(tmp_path)}
     (line,) = problems_of(**wish)
-    assert f"aurora_cluster_builds is {tmp_path}, where there is no mesos: build it with aurora.cluster.build" in line
+    assert f"aurora_cluster_builds ({tmp_path}) contains no mesos build: create one with aurora.cluster.build" in line
     file = make_archive(tmp_path / "1/mesos.tar.gz", "sbin/mesos-master")
     (tmp_path / "builds.json").write_text(
         json.dumps({"mesos": {"file": "1/mesos.tar.gz", "checksum": checksum_of(file)}})
@@ -233,11 +243,11 @@ def test_a_bundle_that_is_not_whole(tmp_path):
 
     assert lines() == []
     files[0].write_text("cut off")
-    assert "which is not as its SHA256SUMS says (mesos.deb changed): copy the directory again" in lines()[0]
+    assert "does not match its SHA256SUMS file (mesos.deb changed): copy the directory again" in lines()[0]
     files[1].unlink()
     files[2].unlink()
     (line,) = lines()
-    assert "(libone.deb and 1 more missing and mesos.deb changed)" in line
+    assert "(libone.deb and 1 more missing, mesos.deb changed)" in line
 
 
 def test_aurora_s_executor_is_needed_where_there_is_an_observer():
@@ -273,7 +283,7 @@ def test_one_package_in_two_versions(versions, told):
     for chosen in ("a", "b"):  # as --limit does
         problems = Problems("ab")
         preflight.check_versions({"a": variables, "b": {}}, groups, roles.load_roles(), [chosen], problems)
-        line = f"host a: mesos cannot be installed in two versions ({told}): give these variables the same value"
+        line = f"host a: cannot install two versions of mesos ({told}): set these variables to the same value"
         assert problems.lines() == [line] * bool(told and chosen == "a")
 
 
@@ -290,7 +300,7 @@ def test_two_archives_in_one_directory(tmp_path):
     assert lines() == lines(mesos_master_archive_checksum="sha256:" + "B" * 64) == []
     (line,) = lines(mesos_master_archive_checksum="sha256:" + "0" * 64)
     assert line.startswith(
-        "host a: /opt/mesos cannot be installed in two versions (mesos_master_archive_checksum: sha256:000"
+        "host a: cannot install two versions of /opt/mesos (mesos_master_archive_checksum: sha256:000"
     )
     assert lines(mesos_master_archive_checksum="sha256:" + "0" * 64, mesos_master_archive_directory="/opt/master") == []
 
@@ -300,13 +310,16 @@ def test_two_archives_in_one_directory(tmp_path):
     [
         (
             {"url": "repo.example.org/debian"},
-            "url is repo.example.org/debian: write it with its scheme, as https://repo.",
+            "url (repo.example.org/debian) has no scheme: use a full URL, such as https://repo.",
         ),
         (
             {"url": "https://x", "suites": ["bookworm"]},
-            "has suites bookworm without components: a suite such as bookworm needs",
+            "suites (bookworm) cannot be used without components: a named suite such as bookworm requires",
         ),
-        ({"url": "https://x", "components": ["main"]}, "has suites ./ and components: a suite such as bookworm needs"),
+        (
+            {"url": "https://x", "components": ["main"]},
+            "suites (./) cannot be used with components: a named suite such as bookworm requires",
+        ),
     ],
 )
 def test_a_repository_that_apt_does_not_take(source, said):
@@ -327,20 +340,28 @@ KEY = "-----BEGIN PRIVATE KEY-----\nMII\n-----END PRIVATE KEY-----\n"
     [
         ("/etc/x", {"content": "a", "mode": "0600"}, None),
         ("/etc/x", {"src": __file__}, None),
-        ("/etc/x", "a", "give it content or src"),
-        ("/etc/x", {"contents": "a"}, "give it content or src"),
-        ("/etc/x", {"content": "a", "src": __file__}, "give it content or src"),
-        ("/etc/x", {"src": "/no/such/file"}, "src is /no/such/file, which is not a file on this computer"),
-        ("/etc/x", {"src": "acls.json"}, "src is acls.json: write the absolute path"),
-        ("/etc/x", {"content": "a", "mode": 640}, "write mode in quotes"),
-        ("x", {"content": "a"}, "is its place on the machine: write the absolute path"),
-        ("/etc/a b", {"content": "a"}, "is named in a unit, which allows no spaces"),
-        ("/etc/%h", {"content": "a"}, "is named in a unit, which allows no spaces"),
-        ("/etc/x", {"content": KEY, "mode": "0644"}, "holds a private key, which everybody on the machine could read"),
+        ("/etc/x", "a", "specify either content or src"),
+        ("/etc/x", {"contents": "a"}, "specify either content or src"),
+        ("/etc/x", {"content": "a", "src": __file__}, "specify either content or src"),
+        ("/etc/x", {"src": "/no/such/file"}, "src (/no/such/file) is not a file on the controller"),
+        ("/etc/x", {"src": "acls.json"}, "src (acls.json) must be an absolute path"),
+        ("/etc/x", {"content": "a", "mode": 640}, "mode must be an octal number in quotes"),
+        ("x", {"content": "a"}, "the destination must be an absolute path"),
+        ("/etc/a b", {"content": "a"}, "the destination is used in a systemd unit, so it cannot contain spaces"),
+        ("/etc/%h", {"content": "a"}, "the destination is used in a systemd unit, so it cannot contain spaces"),
+        (
+            "/etc/x",
+            {"content": KEY, "mode": "0644"},
+            "the file contains a private key, but mode 0644 would make it world-readable",
+        ),
         ("/etc/x", {"content": KEY, "mode": "0640"}, None),
         ("/etc/x", {"content": KEY}, None),
-        ("/etc/x", {"src": __file__, "mode": "0604"}, "holds a private key"),
-        ("/etc/x", {"content": {"principal": "ops"}}, "content must be text: put it in quotes, or make it JSON"),
+        ("/etc/x", {"src": __file__, "mode": "0604"}, "the file contains a private key"),
+        (
+            "/etc/x",
+            {"content": {"principal": "ops"}},
+            "content must be a string: put it in quotes, or convert it with the to_json filter",
+        ),
     ],
 )
 def test_a_file_that_a_role_is_to_bring(path, file, said):
@@ -356,11 +377,11 @@ def test_a_file_that_a_role_is_to_bring(path, file, said):
     [
         ({}, ""),
         ({"aurora_scheduler_install_method": "package", "aurora_scheduler_archive_url": ""}, ""),
-        ({"aurora_scheduler_package_version": "0.22.0"}, "aurora_scheduler_package_version names"),
-        ({"aurora_scheduler_package_source": {"directory": "/srv"}}, "aurora_scheduler_package_source names"),
+        ({"aurora_scheduler_package_version": "0.22.0"}, "aurora_scheduler_package_version, which selects"),
+        ({"aurora_scheduler_package_source": {"directory": "/srv"}}, "aurora_scheduler_package_source, which selects"),
         (
             {"aurora_scheduler_install_method": "archive", "aurora_scheduler_archive_url": "/srv/x.tar"},
-            "aurora_scheduler_install_method, aurora_scheduler_archive_url name",
+            "aurora_scheduler_install_method, aurora_scheduler_archive_url, which select ",
         ),
     ],
 )
@@ -405,7 +426,7 @@ def test_each_distribution_has_a_source_that_is_looked_into(tmp_path):
     }
     problems = Problems(["a"])
     preflight.check_sources({"a": variables}, groups, known, problems)
-    assert sorted(line.partition(": put it there")[0] for line in problems.lines()) == [
-        f"host a: aurora_cluster_mesos_packages.directory is {theirs}, which holds mesos but not aventer-mesos",
-        f"host a: aurora_cluster_packages.directory is {ours}, which holds aurora-scheduler but not mesos-java",
+    assert sorted(line.partition(": add the ")[0] for line in problems.lines()) == [
+        f"host a: aurora_cluster_mesos_packages.directory: {theirs} contains mesos but not aventer-mesos",
+        f"host a: aurora_cluster_packages.directory: {ours} contains aurora-scheduler but not mesos-java",
     ]

@@ -53,4 +53,7 @@ def test_it_is_told_with_its_machine():
     problems = Problems(hosts)
     units.check_unit_options(hosts, {"zookeeper": ["a"]}, roles.load_roles(), problems)
     (line,) = problems.lines()
-    assert "zookeeper_unit_options: MemoryMax is 2GB, which systemd ignores: write a number with K, M, G or T" in line
+    assert (
+        "zookeeper_unit_options: systemd would ignore the invalid value '2GB' for MemoryMax: expected a number with a K, M, G or T"
+        in line
+    )

@@ -117,7 +117,7 @@ def test_a_slip_in_a_name_is_refused(said_of, name, meant):
 def test_a_variable_of_the_user_s_own_is_worth_a_warning(said_of, name):
     problems, (line,) = said_of(**{name: 1})
     assert problems == []
-    assert line.startswith(f"host a: {name} is not a variable of the role m")
+    assert line.startswith(f"host a: {name} is not a variable of the m")
 
 
 @pytest.mark.parametrize("name", ["common_packages", "_common_users", "masters", "machine_no", "__mesos_master_prot"])
@@ -126,24 +126,24 @@ def test_a_name_that_is_no_role_s_is_the_user_s(said_of, name):
 
 
 def test_a_renamed_variable_is_taken(said_of):
-    told = "host a: the variable common_package_directory is now called _common_package_directory"
+    told = "host a: the variable common_package_directory has been renamed to _common_package_directory"
     assert said_of(common_package_directory="/srv") == ([], [told])
 
 
 def test_agents_are_slaves_here(tmp_path):
     known = roles.load_roles()
-    assert preflight.name_problem("mesos_agent_port", known)[0].endswith("the variable is called mesos_slave_port")
+    assert preflight.name_problem("mesos_agent_port", known)[0].endswith("rename it to mesos_slave_port")
     assert preflight.name_problem("mesos_agent_users", known) == (None, None)
 
 
 @pytest.mark.parametrize(
     ("name", "value", "said"),
     [
-        ("mesos_master_port", "many", "must be a whole number, not the text 'many'"),
+        ("mesos_master_port", "many", "must be an integer, not the string 'many'"),
         ("mesos_master_install_method", "rpm", "must be one of package, archive, none, not rpm"),
-        ("mesos_master_options", "quorum=2", "must be a dictionary, not the text 'quorum=2'"),
-        ("mesos_master_extra_flags", "a,b", "must be a list, not the text 'a,b'"),
-        ("mesos_master_package_source", {"dir": "/x"}, "dir is not one of checksum, deb, directory, url"),
+        ("mesos_master_options", "quorum=2", "must be a dictionary, not the string 'quorum=2'"),
+        ("mesos_master_extra_flags", "a,b", "must be a list, not the string 'a,b'"),
+        ("mesos_master_package_source", {"dir": "/x"}, "unknown key dir (valid keys: checksum, deb, directory, url"),
     ],
 )
 def test_a_value_of_the_wrong_type(problems_of, name, value, said):
@@ -172,10 +172,7 @@ def test_a_name_that_nothing_sets(problems_of):
 
 def test_a_template_that_can_have_no_value(problems_of):
     (line,) = problems_of(mesos_master_port=Unresolved("dict has no attribute 'x'", final=True))
-    assert (
-        line
-        == "host a: mesos_master_port is set to a template that has no value (dict has no attribute 'x'): correct it"
-    )
+    assert line == "host a: cannot evaluate mesos_master_port (dict has no attribute 'x'): fix the template"
 
 
 def test_what_another_machine_is_to_have_is_not_looked_into(known):
@@ -187,24 +184,26 @@ def test_what_another_machine_is_to_have_is_not_looked_into(known):
 
 def test_an_encrypted_value_without_a_password(problems_of):
     (line,) = problems_of(machines_size=Unresolved("no vault secrets found", encrypted=["size_of_all"]))
-    assert line.startswith(
-        "host a: size_of_all is encrypted, and no password decrypts it (no vault secrets found): give the right"
-    )
+    assert line.startswith("host a: cannot decrypt size_of_all (no vault secrets found): provide the correct")
     assert "--ask-vault-pass or --vault-password-file" in line
 
 
 @pytest.mark.parametrize(
     ("flag", "value", "said"),
     [
-        ("qourum", 2, "'qourum' is not a flag of the daemon: did you mean quorum?"),
-        ("--quorum", 2, "'--quorum' is not the bare name of a flag: write quorum"),
-        ("MESOS_QUORUM", 2, "'MESOS_QUORUM' is not the bare name of a flag: write quorum"),
-        ("registry-fetch-timeout", "1mins", "write registry_fetch_timeout"),
-        ("no-authenticate", "", "write authenticate: false"),
-        ("port", 5055, "'port' has a variable of its own: set mesos_master_port instead"),
-        ("native_log_size", 5, "'native_log_size' has a variable of its own: set mesos_master_log_size instead"),
+        ("qourum", 2, "'qourum' is not a known flag for this daemon: did you mean quorum?"),
+        ("--quorum", 2, "'--quorum' is not a plain flag name: use 'quorum'"),
+        ("MESOS_QUORUM", 2, "'MESOS_QUORUM' is not a plain flag name: use 'quorum'"),
+        ("registry-fetch-timeout", "1mins", "use 'registry_fetch_timeout'"),
+        ("no-authenticate", "", "use 'authenticate: false'"),
+        ("port", 5055, "'port' has a dedicated variable: set mesos_master_port instead"),
+        ("native_log_size", 5, "'native_log_size' has a dedicated variable: set mesos_master_log_size instead"),
         ("quorum", None, "the value of 'quorum' must be one line of text, a number or a boolean, not None"),
-        ("cluster", "a\nb", "the value of 'cluster' must be one line of text, a number or a boolean, not several"),
+        (
+            "cluster",
+            "a\nb",
+            "the value of 'cluster' must be one line of text, a number or a boolean, not multiple lines",
+        ),
         ("cluster", ["a"], "the value of 'cluster' must be one line of text, a number or a boolean, not a list"),
     ],
 )
@@ -230,7 +229,8 @@ def test_a_time_has_a_unit(problems_of, value, sound):
     lines = problems_of(mesos_master_options={"registry_fetch_timeout": value})
     assert len(lines) == (not sound)
     assert all(
-        f"registry_fetch_timeout is {value}: write a number and a unit, such as 15secs" in line for line in lines
+        f"invalid value '{value}' for registry_fetch_timeout: expected a number with a unit, such as 15secs" in line
+        for line in lines
     )
 
 
@@ -240,23 +240,23 @@ def test_a_time_has_a_unit(problems_of, value, sound):
         ({"mesos_slave_isolation": ["cgroups/cpu", "posix/disk,disk/du", "environment_secret"]}, ""),
         (
             {"mesos_slave_isolation": ["cgroups/memm"]},
-            "'cgroups/memm' is not an isolator of Mesos: did you mean cgroups/mem?",
+            "'cgroups/memm' is not a known Mesos isolator: did you mean cgroups/mem?",
         ),
-        ({"mesos_slave_isolation": ["com_example_own"]}, "'com_example_own' is not an isolator of Mesos"),
+        ({"mesos_slave_isolation": ["com_example_own"]}, "'com_example_own' is not a known Mesos isolator"),
         ({"mesos_slave_isolation": ["com_example/own"], "mesos_slave_options": {"modules": "file:///etc/x"}}, ""),
         ({"mesos_slave_resources": {"ports": "[1-5, 7 - 9]", "disks": "{a9-1}"}}, ""),
-        ({"mesos_slave_resources": {"cpu": 4}}, "cpu is not a resource that Mesos knows"),
-        ({"mesos_slave_resources": {"memory": 2048}}, "memory is not a resource that Mesos knows"),
-        ({"mesos_slave_resources": {"CPUS": 4, "mem": 1024}}, "CPUS is not a resource that Mesos knows"),
-        ({"mesos_slave_resources": {"ram": 2048}}, "ram is not a resource that Mesos knows"),
-        ({"mesos_slave_resources": {"Cores(web)": 2}}, "Cores(web) is not a resource that Mesos knows"),
-        ({"mesos_slave_resources": {"PORTS": "[1-5]"}}, "PORTS is not a resource that Mesos knows"),
+        ({"mesos_slave_resources": {"cpu": 4}}, "cpu is not a standard Mesos resource"),
+        ({"mesos_slave_resources": {"memory": 2048}}, "memory is not a standard Mesos resource"),
+        ({"mesos_slave_resources": {"CPUS": 4, "mem": 1024}}, "CPUS is not a standard Mesos resource"),
+        ({"mesos_slave_resources": {"ram": 2048}}, "ram is not a standard Mesos resource"),
+        ({"mesos_slave_resources": {"Cores(web)": 2}}, "Cores(web) is not a standard Mesos resource"),
+        ({"mesos_slave_resources": {"PORTS": "[1-5]"}}, "PORTS is not a standard Mesos resource"),
         ({"mesos_slave_resources": {"cpus(web)": 2, "mem": 1024, "storage": 5, "disk": 9, "licences": 3}}, ""),
-        ({"mesos_slave_resources": {"mem": "8.192"}}, "mem is 8.192, which Mesos reads as 8.192 MB: write 8192"),
-        ({"mesos_slave_resources": {"mem": 8.192}}, "mem is 8.192 MB, and no task runs with less than 32"),
-        ({"mesos_slave_resources": {"disk": "100.000"}}, "disk is 100.000, which Mesos reads as 100 MB: write 100000"),
+        ({"mesos_slave_resources": {"mem": "8.192"}}, "mem is 8.192, which Mesos reads as 8.192 MB: use 8192"),
+        ({"mesos_slave_resources": {"mem": 8.192}}, "mem is 8.192 MB, but a task needs at least 32 MB"),
+        ({"mesos_slave_resources": {"disk": "100.000"}}, "disk is 100.000, which Mesos reads as 100 MB: use 100000"),
         ({"mesos_slave_resources": {"mem": 3276.875, "mem(web)": 16, "cpus": "1.125"}}, ""),
-        ({"mesos_slave_resources": {"ports(web)": "[1-5, 9 - 7]"}}, "ports(web): 9-7 ends before it begins: write 7-9"),
+        ({"mesos_slave_resources": {"ports(web)": "[1-5, 9 - 7]"}}, "ports(web): the range 9-7 is reversed: use 7-9"),
     ],
 )
 def test_values_with_which_an_agent_does_not_start(variables, said):
@@ -294,7 +294,7 @@ def test_a_refused_value_is_not_shown_as_it_may_be_a_secret(problems_of, value):
 
 def test_a_flag_with_a_variable_of_its_own_is_none_of_another_version(problems_of):
     (line,) = problems_of(mesos_master_options={"port": 1}, mesos_master_extra_flags=["port"])
-    assert "'port' has a variable of its own" in line
+    assert "'port' has a dedicated variable" in line
 
 
 def test_flags_that_are_taken(problems_of):
@@ -315,4 +315,4 @@ def test_flags_that_are_taken(problems_of):
 def test_a_proxy_has_a_scheme(problems_of, name, value, sound):
     lines = problems_of(aurora_cluster_proxy={name: value})
     assert len(lines) == (not sound)
-    assert all(f"{name} must be a URL with its scheme" in line and "hush" not in line for line in lines)
+    assert all(f"{name} must be a URL that includes the scheme" in line and "hush" not in line for line in lines)

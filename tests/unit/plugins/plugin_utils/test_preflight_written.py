@@ -53,7 +53,7 @@ def test_an_attribute_is_what_somebody_wrote(said_of, written, taken, form):
     (line,) = said_of(yaml_with("mesos_slave_attributes: " + form.format(written)))
     text = written.rpartition(" ")[2]
     assert line.startswith(f"mesos_slave_attributes: is is {text}, which Ansible reads as {taken}: put it in quotes")
-    assert ("a letter before it" in line) is (text in ("1.10", "00123", "1.0e+3", "010"))
+    assert ("prefix it with a letter" in line) is (text in ("1.10", "00123", "1.0e+3", "010"))
 
 
 @pytest.mark.parametrize(
@@ -88,7 +88,7 @@ def test_an_inventory_in_the_form_of_ini(said_of, value):
         ("mesos_slave_port: '05051'", ""),
         ("aurora_cluster_name: 0123", "aurora_cluster_name is 0123, which Ansible reads as 83"),
         ("mesos_slave_package_version: 1.10", "mesos_slave_package_version is 1.10, which Ansible reads as 1.1"),
-        ("hosts_aliases: [0123]", "hosts_aliases: an item is 0123, which Ansible reads as 83"),
+        ("hosts_aliases: [0123]", "hosts_aliases: a list item is 0123, which Ansible reads as 83"),
         ("mesos_slave_resources: {mem: 01024, cpus: 1.50}", "mesos_slave_resources: mem is 01024, which"),
         ("mesos_slave_unit_options: {UMask: 0027, PrivateTmp: no}", "mesos_slave_unit_options: UMask is 0027, which"),
         (
@@ -102,9 +102,9 @@ def test_an_inventory_in_the_form_of_ini(said_of, value):
         ("mesos_slave_options: {oversubscribed_resources_interval: 15secs, hadoop_home: ''}", ""),
         (
             "mesos_slave_attributes: {no: a}",
-            "mesos_slave_attributes: a name is yes, no, on or off, which Ansible reads as",
+            "mesos_slave_attributes: Ansible reads a key (yes, no, on or off) as the boolean",
         ),
-        ("mesos_slave_attributes: {010: a}", "mesos_slave_attributes: a name is 010, which Ansible reads as 8"),
+        ("mesos_slave_attributes: {010: a}", "mesos_slave_attributes: a key is 010, which Ansible reads as 8"),
         ("mesos_slave_files: {/etc/x: {content: a, mode: 0644}}", ""),
         ("aurora_cluster_security: none", ""),
     ],
@@ -123,10 +123,13 @@ def test_a_secret_is_not_shown(said_of):
 @pytest.mark.parametrize(
     ("text", "said"),
     [
-        ("1.10", "which Mesos reads as 1.1, and jobs find it only by that: put a letter before it, such as r1.10"),
-        ("00123", "which Mesos reads as 123, and jobs"),
-        ("1e3", "which Mesos reads as 1000, and jobs"),
-        ("ssd (new)", "which Mesos reads as ssd(new), and jobs find it only by that: remove the spaces"),
+        (
+            "1.10",
+            "which Mesos reads as 1.1, so job constraints match only that value: prefix it with a letter, as in r1.10",
+        ),
+        ("00123", "which Mesos reads as 123, so job constraints"),
+        ("1e3", "which Mesos reads as 1000, so job constraints"),
+        ("ssd (new)", "which Mesos reads as ssd(new), so job constraints match only that value: remove the spaces"),
         *((text, "") for text in ("1.1", "12", "yes", "12:30", "r1.10", "1.2.3", "1_000", "[1 - 5]")),
         *((number, "") for number in (12, 1.5, True)),
     ],
