@@ -117,13 +117,13 @@ def test_update_that_fails_is_an_error_and_leaves_the_old_tasks(run, world):
     world.fate = lambda task: "TASK_FAILED" if "61" in str(task["assignedTask"]["task"]) else "TASK_RUNNING"
     failed = run(state="updated", bind={"seconds": "61"})
     assert failed["failed"] is True
-    assert "ended as ROLLED_BACK" in failed["msg"]
+    assert "ended with status ROLLED_BACK" in failed["msg"]
     assert run()["differs"] is False
 
 
 def test_file_that_cannot_be_used_changes_nothing(run, world):
     failed = run(bind={})
-    assert "not bound: seconds (--bind NAME=VALUE)" in failed["msg"]
+    assert "unbound variables: seconds (use --bind NAME=VALUE)" in failed["msg"]
     assert world.scheduler.store.tasks == {}
 
 

@@ -67,5 +67,5 @@ def test_scheduler_that_cannot_register_exits_and_is_never_advertised(cluster):
         assert cluster.processes.pop("lonely").wait(15) == 1
         code, out, err = asked.result()
     cluster.write_clusters()
-    assert (code, "No scheduler found: no scheduler leads at /lonely" in err) == (7, True), out + err
+    assert (code, "No scheduler found: no leader is registered at /lonely" in err) == (7, True), out + err
     assert "Framework has not been registered within the tolerated delay." in (cluster.base / "lonely.log").read_text()

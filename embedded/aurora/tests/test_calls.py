@@ -84,7 +84,7 @@ def test_body_of_200_mb_is_refused_before_it_has_come(server):
         answer.begin()
         message = wire.unpack(answer.read(), wire.JSON)
     assert (answer.status, message.kind, message.values["type"]) == (200, wire.ERROR, 7)
-    assert "At most" in message.values["message"]
+    assert "Request body too large" in message.values["message"]
     assert server.call("getTierConfigs")["responseCode"] == "OK"
 
 
@@ -253,14 +253,14 @@ def test_configuration_is_filled_in(server):
     ("change", "reason"),
     [
         ({"container": {"docker": {"image": "x"}}}, "Not supported by the embedded scheduler: Docker containers"),
-        ({"container": {"mesos": {"image": {"docker": {"name": "x", "tag": "1"}}}}}, "images of containers"),
+        ({"container": {"mesos": {"image": {"docker": {"name": "x", "tag": "1"}}}}}, "container images"),
         ({"mesosFetcherUris": [{"value": "http://x"}]}, "mesosFetcherUris"),
         ({"resources": [*TASK["resources"], {"numGpus": 1}]}, "GPUs"),
         ({"executorConfig": {"name": "other", "data": "{}"}}, "the executor other"),
         ({"tier": "gold"}, "Unknown tier 'gold'"),
         ({"tier": ""}, "Unknown tier ''"),
-        ({"job": {**KEY, "name": "another"}}, "need the same key"),
-        ({"resources": [{"numCpus": 1.0}]}, "ramMb is 0"),
+        ({"job": {**KEY, "name": "another"}}, "does not match the key in taskConfig"),
+        ({"resources": [{"numCpus": 1.0}]}, "ramMb must be a finite number of at least 0.001, got 0"),
         ({"executorConfig": None}, "Malformed task.executorConfig"),
     ],
 )
@@ -273,7 +273,7 @@ def test_what_cannot_be_done_is_refused_by_name(server, change, reason):
 def test_what_has_no_effect_is_said(server):
     job = {**JOB, "taskConfig": {**TASK, "priority": 5, "tier": "preferred", "partitionPolicy": {"reschedule": False}}}
     (said,) = server.call("createJob", description=job)["details"]
-    assert said == {"message": "No effect in the embedded scheduler: priority, partitionPolicy"}
+    assert said == {"message": "Ignored by the embedded scheduler: priority, partitionPolicy"}
     assert server.tasks(jobName="web")[0]["assignedTask"]["task"]["production"] is True
 
 
@@ -328,7 +328,7 @@ def test_two_hundred_megabytes_are_refused_at_once(server):
         connection.sendall(
             f"POST /api HTTP/1.1\r\nContent-Type: {wire.JSON}\r\nContent-Length: 200000000\r\n\r\n".encode()
         )
-        assert b"At most 4194304 bytes are accepted" in connection.recv(1000) + connection.recv(1000)
+        assert b"Request body too large: the limit is 4194304 bytes" in connection.recv(1000) + connection.recv(1000)
 
 
 def test_metrics_of_earlier_releases_are_there(server):

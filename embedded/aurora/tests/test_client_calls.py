@@ -96,7 +96,7 @@ def test_call_is_made_again_while_a_leader_is_found(api, capsys):
 def test_question_is_asked_again_and_a_change_is_not(aurora, api):
     api.ends += [ConnectionResetError("reset"), OK, ConnectionResetError("reset")]
     assert api.call("getJobs") == {"configs": []}
-    with pytest.raises(aurora.client.Exit, match="may or may not have done createJob: reset") as end:
+    with pytest.raises(aurora.client.Exit, match="createJob may or may not have taken effect: reset") as end:
         api.call("createJob")
     assert end.value.code == 7
 
@@ -123,7 +123,7 @@ def test_another_clusters_scheduler_is_told_once(api, capsys, name, told):
         (
             {"a": ["10.1.0.5", "203.0.113.5"]},
             "10.2.0.5",
-            "answers from 10.2.0.5, but its address in clusters.json is 10.1.0.5 or",
+            "responded from 10.2.0.5, but its address in clusters.json is 10.1.0.5 or",
         ),
         ({"a": ["10.1.0.5", "203.0.113.5"]}, "203.0.113.5", ""),
         ({"a": ["10.1.0.5"]}, "127.0.0.1", ""),  # a tunnel
@@ -175,8 +175,8 @@ def test_patience_ends(aurora, api, monkeypatch, answered, code):
     monkeypatch.setattr(aurora.client, "FIND", -1)
     monkeypatch.setattr(aurora.client, "RETURN", -1)
     api.answered = answered
-    api.ends += [ConnectionRefusedError("Scheduler a:1 does not answer")]
-    with pytest.raises(aurora.client.Exit, match="Scheduler a:1 does not answer") as end:
+    api.ends += [ConnectionRefusedError("Scheduler a:1 is not responding")]
+    with pytest.raises(aurora.client.Exit, match="Scheduler a:1 is not responding") as end:
         api.call("getJobs")
     assert end.value.code == code
 
@@ -200,10 +200,10 @@ def test_redirect_takes_the_login_of_the_new_host(aurora, schedulers, tmp_path):
 def test_login_that_is_missing_or_wrong_is_told(aurora, schedulers, tmp_path, status):
     schedulers(lambda _message, _headers: (status, b"", {}))
     code, said = ended(aurora, "getJobs")
-    assert (code, "requires a login" in said, "machine 127.0.0.1 login NAME" in said) == (30, True, True)
+    assert (code, "requires authentication" in said, "machine 127.0.0.1 login NAME" in said) == (30, True, True)
     (tmp_path / ".netrc").write_text("default login web password hush")
     code, said = ended(aurora, "createJob")
-    assert (code, "refuses the login" in said, "hush" in said) == (30, True, False)
+    assert (code, "rejected the credentials" in said, "hush" in said) == (30, True, False)
 
 
 @pytest.mark.parametrize("code", ["INVALID_REQUEST", "ERROR", "AUTH_FAILED", "JOB_UPDATING_ERROR"])
@@ -218,7 +218,7 @@ def test_refusal_ends_with_the_schedulers_words(aurora, schedulers, code):
 def test_older_scheduler_is_told_as_such(aurora, schedulers):
     schedulers(lambda _message, _headers: (404, b"POST /api is not served", {}))
     code, said = ended(aurora, "getJobs")
-    assert (code, "is older than this client" in said, "Upgrade the scheduler" in said) == (10, True, True)
+    assert (code, "is too old for this client" in said, "Upgrade the scheduler" in said) == (10, True, True)
 
 
 def test_call_that_a_scheduler_does_not_know_is_told(aurora, schedulers):
@@ -234,7 +234,7 @@ def test_proxy_without_a_scheduler_behind_it_is_no_leader(aurora):
     threading.Thread(target=proxy.serve_forever, daemon=True).start()
     api = aurora.client.Api("example")
     api.url = f"http://127.0.0.1:{proxy.server_port}"
-    with pytest.raises(ConnectionRefusedError, match="does not answer: /health is 501"):
+    with pytest.raises(ConnectionRefusedError, match="is not responding: /health returned HTTP 501"):
         api.send("createJob", b"")
     proxy.shutdown()
 
@@ -242,11 +242,11 @@ def test_proxy_without_a_scheduler_behind_it_is_no_leader(aurora):
 @pytest.mark.parametrize(
     ("status", "body", "said"),
     [
-        (200, b"<html>", "is not an Aurora scheduler: it answers 200 '<html>'"),
+        (200, b"<html>", "is not an Aurora scheduler: it returned HTTP 200 '<html>'"),
         (200, b"\xff\xfe", "is not an Aurora scheduler"),
-        (415, b"what?", "is not an Aurora scheduler: it answers 415"),
-        (307, b"", "redirects endlessly"),
-        (500, b"<html>", "it answers 500"),
+        (415, b"what?", "is not an Aurora scheduler: it returned HTTP 415"),
+        (307, b"", "Too many redirects from"),
+        (500, b"<html>", "request failed with HTTP 500"),
     ],
 )
 def test_what_is_no_scheduler_is_told(aurora, monkeypatch, schedulers, status, body, said):
@@ -264,18 +264,18 @@ def test_clusters_may_be_a_list_or_a_map_and_have_entries_without_a_name(aurora,
     monkeypatch.setenv("HOME", str(tmp_path))
     assert aurora.client.find_scheduler("example") == "http://aurora1:8081"
     (tmp_path / "clusters.json").write_text(json.dumps(entry))
-    with pytest.raises(aurora.client.Exit, match=r"clusters\.json is not a list of clusters"):
+    with pytest.raises(aurora.client.Exit, match=r"clusters\.json is not a valid cluster list"):
         aurora.client.find_scheduler("example")
 
 
 @pytest.mark.parametrize(
     ("fields", "reason"),
     [
-        ({"zk": ["a", "b"]}, "Cluster example needs zk as HOST,HOST"),
-        ({"zk": "a", "scheduler_zk_path": 1}, "Cluster example needs zk as HOST,HOST"),
-        ({"scheduler_uri": 5}, "Cluster example needs zk as HOST,HOST"),
-        ({"zk": "127.0.0.1:x"}, "ZooKeeper at 127.0.0.1:x does not answer"),
-        ({"zk": "127.0.0.1,"}, "ZooKeeper at 127.0.0.1:2181 does not answer"),
+        ({"zk": ["a", "b"]}, "Cluster example in clusters.json must set either zk .HOST,HOST."),
+        ({"zk": "a", "scheduler_zk_path": 1}, "Cluster example in clusters.json must set either zk .HOST,HOST."),
+        ({"scheduler_uri": 5}, "Cluster example in clusters.json must set either zk .HOST,HOST."),
+        ({"zk": "127.0.0.1:x"}, "ZooKeeper at 127.0.0.1:x is not responding"),
+        ({"zk": "127.0.0.1,"}, "ZooKeeper at 127.0.0.1:2181 is not responding"),
     ],
 )
 def test_cluster_that_makes_no_sense_is_told(aurora, monkeypatch, tmp_path, fields, reason):
@@ -309,7 +309,7 @@ def test_files_that_are_no_text_are_told(aurora, monkeypatch, tmp_path):
     (tmp_path / "latin").write_bytes("machine a login müller password x".encode("latin-1"))
     monkeypatch.setenv("NETRC", str(tmp_path / "latin"))
     with pytest.raises(
-        aurora.client.Exit, match="latin cannot be read: line 1 is not UTF-8 text: save the file as UTF-8"
+        aurora.client.Exit, match=r"Cannot read .*latin: line 1 is not UTF-8 text: save the file as UTF-8"
     ):
         aurora.client.connect("http://a:8081")
     with pytest.raises(aurora.client.Exit, match="latin: line 1 is not UTF-8 text: save the file as UTF-8"):

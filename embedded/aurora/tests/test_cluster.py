@@ -89,7 +89,7 @@ def test_endpoints(cluster, leader):
     assert get(f"{leader}/nothing")[0] == 404
     for name in ("quitquitquit", "abortabortabort", "agents", "maintenance"):
         status, text, _headers = get(f"{leader}/{name}", b"")
-        assert (status, text) == (404, f"POST /{name} is not served by the embedded default\n")
+        assert (status, text) == (404, f"POST /{name} is not supported by the embedded implementation\n")
     assert get(f"{leader}/apibeta/getTasksStatus", b"{}", {"Content-Type": "text/plain"})[0] == 400
     status, text, _headers = get(f"{leader}/apibeta/createJob", b"[1]", {"Content-Type": "application/json"})
     assert (status, text.startswith("Malformed request: ")) == (400, True)
@@ -141,7 +141,7 @@ def test_status_list_inspect_and_diff(cluster, leader, jobs):
     code, _out, err = cluster.aurora("job", "create", HELLO, jobs)
     assert (code, "Job already exists: www-data/prod/hello" in err) == (4, True)
     code, _out, err = cluster.aurora("job", "create", "example/www-data/prod/huge", jobs)
-    assert (code, "4001 instances: at least 1 and at most 4000" in err) == (4, True)
+    assert (code, "Invalid instance count 4001: must be between 1 and 4000" in err) == (4, True)
     qa = cluster.base / "qa.aurora"
     qa.write_text(JOBS.replace("'prod'", "'production'"))
     code, _out, err = cluster.aurora("job", "create", HELLO.replace("prod", "production"), qa)
@@ -299,9 +299,9 @@ def test_agent_restart_keeps_the_task(cluster, leader):
     assert running(cluster) == [before]
     stderr = until(
         "the executor is back",
-        lambda: "the stream" in cluster.sandbox(before, "stderr") and cluster.sandbox(before, "stderr"),
+        lambda: "the event stream" in cluster.sandbox(before, "stderr") and cluster.sandbox(before, "stderr"),
     )
-    assert "stopping the task" not in stderr
+    assert "killing the task" not in stderr
 
 
 # --- several schedulers ----------------------------------------------------------------------------------------------
@@ -350,7 +350,7 @@ def test_frozen_leader_leaves_when_it_wakes(cluster):
     assert frozen.wait(10) == 1
     log = (cluster.base / "third.log").read_text()  # whichever tells it first, ZooKeeper or Mesos
     assert re.search(
-        "exiting: (Lost leadership: the ZooKeeper session is LOST|Mesos refuses the framework: Framework failed over)",
+        "exiting: (Lost leadership: the ZooKeeper session is LOST|Mesos rejected the framework: Framework failed over)",
         log,
     )
     assert running(cluster) == before

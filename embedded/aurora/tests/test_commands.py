@@ -105,7 +105,7 @@ def ok(answer):
 
 def test_create_says_the_page_and_what_has_no_effect(run):
     code, out, err = run("job", "create", "example/www-data/prod/web", "jobs.aurora")
-    assert (code, "No effect in the embedded scheduler: priority" in err) == (0, True)
+    assert (code, "Ignored by the embedded scheduler: priority" in err) == (0, True)
     assert out == "Job create succeeded: job url=http://leader:8081/scheduler/www-data/prod/web\n"
 
 
@@ -117,7 +117,7 @@ def test_create_waits_until_all_run_or_have_ended(run, world):
     world.fate = lambda _task: "TASK_STARTING"
     ok(run("job", "killall", KEY))
     code, _out, err = run("job", "create", "--wait-until", "RUNNING", "--timeout=1", KEY, "jobs.aurora")
-    assert (code, err) == (9, f"Instances [0-1]: STARTING\n{KEY} is not RUNNING: not within 1 s\n")
+    assert (code, err) == (9, f"Instances [0-1]: STARTING\n{KEY} did not reach state RUNNING (timed out after 1 s)\n")
 
 
 def test_create_refuses_what_is_there(run):
@@ -192,9 +192,9 @@ def test_kill_in_batches(run, world):
     (job,) = json.loads(ok(run("job", "status", "--write-json", KEY)))
     assert [e["message"] for e in job["inactive"][0]["taskEvents"] if e["status"] == "KILLING"] == ["too many"]
     code, out, err = run("job", "kill", f"{KEY}/1")  # which has ended already
-    assert (code, out, err.startswith("No tasks to kill: none of the instances [1] of")) == (0, "", True)
+    assert (code, out, err.startswith(f"No tasks to kill: instances [1] of {KEY} are not active")) == (0, "", True)
     code, _out, err = run("job", "kill", "--strict", f"{KEY}/0-1")
-    assert (code, err) == (6, f"{KEY} has no active instances [1]\n")
+    assert (code, err) == (6, f"Instances [1] of {KEY} are not active\n")
     assert ok(run("job", "killall", KEY, "--no-batching")) == (
         "Successfully killed instances [0, 4]\nJob killall succeeded\n"
     )
@@ -207,12 +207,12 @@ def test_kill_in_batches(run, world):
 def test_add_copies_an_instance(run, world):
     ok(run("job", "create", KEY, "jobs.aurora"))
     code, out, err = run("job", "add", "--wait-until=RUNNING", f"{KEY}/1", 2)
-    assert (code, out, err.splitlines()[0]) == (0, "", f"Added to {KEY}: instances [2-3]")
+    assert (code, out, err.splitlines()[0]) == (0, "", f"Added instances [2-3] to {KEY}")
     assert world.states() == dict.fromkeys(range(4), "RUNNING")
     code, _out, err = run("job", "add", f"{KEY}/7", 1)
-    assert (code, err) == (6, f"{KEY}/7 is not an active instance CLUSTER/ROLE/ENV/NAME/INSTANCE\n")
+    assert (code, err) == (6, f"{KEY}/7 is not an active instance (expected CLUSTER/ROLE/ENV/NAME/INSTANCE)\n")
     code, _out, err = run("job", "add", f"{KEY}/1", 5000)
-    assert (code, "5004 instances: at least 1 and at most 4000" in err) == (10, True)
+    assert (code, "Invalid instance count 5004: must be between 1 and 4000" in err) == (10, True)
 
 
 def test_restart_in_batches(run, world):
@@ -223,7 +223,7 @@ def test_restart_in_batches(run, world):
     after = {t["assignedTask"]["taskId"] for t in world.scheduler.tasks("RUNNING")}
     assert (len(after), before & after) == (3, set())
     code, _out, err = run("job", "restart", f"{KEY}/0,7")
-    assert (code, err) == (6, f"{KEY} has no active instances [7]\n")
+    assert (code, err) == (6, f"Instances [7] of {KEY} are not active\n")
 
 
 def test_restart_ends_where_too_many_fail(run, world):
@@ -267,7 +267,7 @@ def test_restart_tells_what_does_not_run_again(run, world):
     ok(run("job", "create", KEY, "jobs.aurora"))
     world.fate = lambda _task: "TASK_STARTING"
     code, _out, err = run("job", "restart", "--timeout=1", KEY)
-    assert (code, err.splitlines()[1:]) == (9, ["Instances [0] are not running again: not within 1 s"])
+    assert (code, err.splitlines()[1:]) == (9, ["Instances [0] did not return to RUNNING (timed out after 1 s)"])
     code, _out, err = run("job", "restart", "example/www-data/prod/none")
     assert (code, err) == (6, "No tasks to restart found for job example/www-data/prod/none\n")
 
@@ -328,13 +328,13 @@ def test_config_list(run, tmp_path):
 @pytest.mark.parametrize(
     ("arguments", "code", "said"),
     [
-        (["job", "create", KEY, "jobs.aurora", "--bind", "x"], 6, "argument --bind: x is not NAME=VALUE"),
+        (["job", "create", KEY, "jobs.aurora", "--bind", "x"], 6, "argument --bind: expected NAME=VALUE, got x"),
         (["job", "create", KEY, "jobs.aurora", "--wait-until=DONE"], 6, "argument --wait-until: invalid choice"),
         (["job", "killall", KEY, "--batch-size=0"], 6, "argument --batch-size: invalid positive value: '0'"),
-        (["job", "kill", f"{KEY}/5-2"], 6, "is not a job key CLUSTER/ROLE/ENV/NAME[/0,2-5]"),
-        (["job", "kill", f"{KEY}/0-99999999999"], 6, "is not a job key"),
-        (["job", "listen", KEY], 5, "there is no command listen"),
-        (["beta-update", "start", KEY], 5, "there is no command beta-update"),
+        (["job", "kill", f"{KEY}/5-2"], 6, f"Invalid job key {KEY}/5-2: expected CLUSTER/ROLE/ENV/NAME[/0,2-5]"),
+        (["job", "kill", f"{KEY}/0-99999999999"], 6, "Invalid job key"),
+        (["job", "listen", KEY], 5, "unknown command listen"),
+        (["beta-update", "start", KEY], 5, "unknown command beta-update"),
         (["update", "list", "example", "--status=x"], 6, "argument --status: invalid choice"),
     ],
 )
@@ -354,4 +354,4 @@ def test_query_of_the_admin(aurora, run):
     killed = "query", "--states=KILLED,LOST", "-l", "%jobName% %shard% %slaveHost%", "example", "www-data", "hello"
     assert ok(run(*killed, program=aurora.admin)) == "hello 0 h1\n"
     code, _out, err = run("query", "--states=RUNING", "example", program=aurora.admin)
-    assert (code, err.startswith("Unknown state RUNING; there are THROTTLED, PENDING, ")) == (6, True)
+    assert (code, err.startswith("Unknown state RUNING; valid states: THROTTLED, PENDING, ")) == (6, True)

@@ -132,14 +132,14 @@ def test_task_that_makes_no_sense_fails(agent, execute, data):
 def test_job_of_ten_megabytes_fails_with_its_size(agent, execute):
     assert execute({"name": "long", "cmdline": "x" * 10_000_000}).wait(20) == 0
     assert agent.states()[-1] == "TASK_FAILED"
-    assert "Could not deserialize task: it has 10,000," in agent.updates[-1]["message"]
+    assert "Could not deserialize task: its size (10,000," in agent.updates[-1]["message"]
 
 
 def test_process_that_cannot_start_fails_the_task_and_ends_what_runs(agent, execute):
     mark = f"sleep 300.{uuid.uuid4().int % 10**9}"
     impossible = {"name": "nul", "cmdline": "true \0"}
     assert execute({"name": "first", "cmdline": mark}, impossible).wait(20) == 0
-    assert "the command of process nul has a null byte" in agent.updates[-1]["message"]
+    assert "the command line of process nul contains a null byte" in agent.updates[-1]["message"]
     assert named(mark) == []
 
 
@@ -233,7 +233,7 @@ def test_server_that_does_not_listen_fails(agent, execute, port):
         == 0
     )
     assert agent.states() == ["TASK_STARTING", "TASK_FAILED"]
-    assert "does not answer: [Errno 111]" in agent.updates[-1]["message"]
+    assert "did not respond: [Errno 111]" in agent.updates[-1]["message"]
 
 
 def test_task_without_a_port_health_is_not_asked(agent, execute):
@@ -259,7 +259,7 @@ def test_service_that_falls_ill_fails_after_so_many_checks(agent, execute):
     (program.sandbox / ".healthchecksnooze").unlink()
     assert program.wait(20) == 0
     assert agent.states() == ["TASK_STARTING", "TASK_RUNNING", "TASK_FAILED"]
-    assert agent.updates[-1]["message"] == "Failed health check! The health check ends with 1"
+    assert agent.updates[-1]["message"] == "Failed health check! The health check exited with code 1"
     assert len((program.sandbox / "checks").read_text().split()) == asked + 3
 
 
@@ -267,14 +267,14 @@ def test_health_check_that_takes_too_long_is_a_failed_one(agent, execute):
     mark = f"sleep 300.{uuid.uuid4().int % 10**9}"
     live = {"name": "live", "cmdline": "sleep 60"}
     assert execute(live, health_check_config=checks(timeout=0.2, shell=shell(mark))).wait(20) == 0
-    assert agent.updates[-1]["message"] == "Failed health check! The health check takes more than 0.2 s"
+    assert agent.updates[-1]["message"] == "Failed health check! The health check timed out after 0.2 s"
     assert named(mark) == []
 
 
 def test_health_check_that_cannot_run_is_a_failed_one(agent, execute):
     live = {"name": "live", "cmdline": "sleep 60"}
     assert execute(live, health_check_config=checks(shell=shell("true \0"))).wait(20) == 0
-    assert agent.updates[-1]["message"] == "Failed health check! The health check cannot run: embedded null byte"
+    assert agent.updates[-1]["message"] == "Failed health check! Cannot run the health check: embedded null byte"
 
 
 def test_process_is_not_taken_for_its_health_check(agent, execute):

@@ -126,7 +126,7 @@ def test_zookeeper_that_nobody_reaches_is_told_in_time(announce):
     place = f"127.0.0.1:{free_port()}"
     assert (
         announce(Register(place), **SOON).late.get(timeout=5)
-        == f"ZooKeeper {place} cannot be reached (Connection refused)."
+        == f"ZooKeeper {place} could not be reached (Connection refused)."
     )
 
 
@@ -136,7 +136,7 @@ def test_zookeeper_that_is_silent_is_told_in_time(announce, monkeypatch):
     monkeypatch.setattr(announcer, "ANSWER", 0.3)
     with socket.create_server(("127.0.0.1", 0)) as deaf:
         place = f"127.0.0.1:{deaf.getsockname()[1]}"
-        assert announce(Register(place), **SOON).late.get(timeout=5) == f"ZooKeeper {place} does not answer."
+        assert announce(Register(place), **SOON).late.get(timeout=5) == f"ZooKeeper {place} did not respond."
 
 
 def test_zookeeper_without_room_for_more_connections_says_so(announce, installed, tmp_path):
@@ -149,7 +149,7 @@ def test_zookeeper_without_room_for_more_connections_says_so(announce, installed
             said = announce(Register(crowded.zk), **SOON).late.get(timeout=10)
         assert (
             said
-            == f"ZooKeeper {crowded.zk} refuses this agent, which may have too many connections to it (maxClientCnxns)."
+            == f"ZooKeeper {crowded.zk} closed the connection; this agent may have too many open connections (maxClientCnxns)."
         )
     finally:
         crowded.close()

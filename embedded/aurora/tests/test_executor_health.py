@@ -68,10 +68,10 @@ def port():
         ("/sick", "", 0, None),
         ("/none", "", 404, None),
         ("/error", "", 0, None),  # neither is asked for, so any answer will do
-        ("/sick", "ok", 0, "/sick answers 'no' instead of 'ok'"),
-        ("/none", "ok", 0, "/none answers 404, 'nothing' instead of 'ok'"),
-        ("/health", "ok", 201, "/health answers 200 instead of 201"),
-        ("/bad path", "ok", 0, "/bad path at port PORT does not answer: URL can't contain control characters."),
+        ("/sick", "ok", 0, "/sick returned 'no', expected 'ok'"),
+        ("/none", "ok", 0, "/none returned HTTP 404 'nothing', expected 'ok'"),
+        ("/health", "ok", 201, "/health returned HTTP 200, expected 201"),
+        ("/bad path", "ok", 0, "/bad path on port PORT did not respond: URL can't contain control characters."),
     ],
 )
 def test_answer(port, endpoint, response, code, reason):

@@ -84,7 +84,7 @@ def test_volume_that_the_role_cannot_read_fails_the_task(agent, execute, shelf, 
     (open_path / "closed").mkdir(mode=0o700)
     volumes = [{"container_path": "/data", "host_path": f"{open_path}/closed", "mode": "RO"}]
     program = execute(PROCESS, flags=shelf, container=image(volumes=volumes))
-    assert "closed does not exist, or www-data cannot read it" in ended(agent, program, "TASK_FAILED")
+    assert "closed does not exist or is not readable by www-data" in ended(agent, program, "TASK_FAILED")
 
 
 def test_health_is_asked_inside(agent, execute, shelf):
@@ -133,7 +133,7 @@ def test_image_with_a_simple_shell(agent, execute, shelf, open_path):
 def test_image_without_a_shell_fails_the_task(agent, execute, shelf, open_path):
     save(open_path / "shelf/none:1.tar", "/usr/bin/id")
     program = execute(PROCESS, flags=shelf, container=image("none", "1"))
-    assert "the image has no /bin/bash and no /bin/sh that runs" in ended(agent, program, "TASK_FAILED")
+    assert "the image has no working /bin/bash or /bin/sh" in ended(agent, program, "TASK_FAILED")
 
 
 def test_killed_executor_leaves_nothing_mounted(agent, execute, shelf, open_path):
@@ -194,11 +194,11 @@ def test_names_of_images():
         ({"image": "a", "parameters": [{"name": "volume", "value": "named:/data"}]}, "parameter volume=named:/data"),
         ({"image": "a", "parameters": [{"name": "env", "value": "HOME"}]}, "parameter env=HOME"),
         ({"image": {"name": "a", "image_id": "sha512-0"}}, "AppcImage"),
-        ({"image": {"name": "../../etc/a", "tag": "1"}}, "not the name of an image"),
-        ({"image": {"name": "a"}}, "container.image has no tag"),
-        (image(volumes=[{"container_path": "/a/../..", "host_path": "/a", "mode": "RW"}]), "a volume has the path"),
-        (image(volumes=[{"container_path": "/a", "host_path": "a", "mode": "RW"}]), "a volume has the path 'a'"),
-        ("shop/web:7", "container is 'shop/web:7'"),
+        ({"image": {"name": "../../etc/a", "tag": "1"}}, "not a valid image name"),
+        ({"image": {"name": "a"}}, "container.image is missing tag"),
+        (image(volumes=[{"container_path": "/a/../..", "host_path": "/a", "mode": "RW"}]), "invalid volume path"),
+        (image(volumes=[{"container_path": "/a", "host_path": "a", "mode": "RW"}]), "invalid volume path 'a'"),
+        ("shop/web:7", "invalid container 'shop/web:7'"),
     ],
 )
 def test_what_cannot_be_done_is_refused_by_name(text, reason):
@@ -213,7 +213,7 @@ def test_image_for_docker_itself_is_refused():
 
 def test_image_without_leave_is_refused(agent, execute):
     program = execute(PROCESS, container=image())
-    assert "this cluster does not allow images. Set mesos_slave_images" in ended(agent, program, "TASK_FAILED")
+    assert "images are disabled on this cluster. Set mesos_slave_images" in ended(agent, program, "TASK_FAILED")
 
 
 # --- bringing them ---------------------------------------------------------------------------------------------------
@@ -270,7 +270,7 @@ def test_tasks_that_ask_at_once_unpack_once(registry, tmp_path, capsys):
     with ThreadPoolExecutor(3) as tasks:
         found = {*tasks.map(lambda _: store_of(registry, tmp_path / "images").bring("shop/web:7").files, range(3))}
     assert [(place / "etc/release").read_text() for place in found] == ["served\n"]
-    assert capsys.readouterr().err.count("is unpacked in") == 1
+    assert capsys.readouterr().err.count(" unpacked shop/") == 1
     again = store_of(registry, tmp_path / "images").bring("shop/other")  # the same under another name
     assert (again.files, again.variables) == (*found, {"A": "b=c"})
     assert (tmp_path / "images").stat().st_mode & 0o777 == 0o700
@@ -288,22 +288,22 @@ def test_layers_may_be_packed_either_way(registry, tmp_path, kind):
 @pytest.mark.parametrize(
     ("name", "reason"),
     [
-        ("lost:1", "because its registry does not have it."),
-        ("private:1", "because its registry does not have it, or requires another login."),
-        ("127.0.0.1:1/a:1", "because its registry does not answer."),
+        ("lost:1", "not found in the registry."),
+        ("private:1", "not found in the registry, or access denied."),
+        ("127.0.0.1:1/a:1", "the registry is not responding."),
     ],
 )
 def test_image_that_cannot_be_had(registry, tmp_path, name, reason):
     with pytest.raises(job.JobError) as refused:
         store_of(registry, tmp_path).bring(name)
-    assert str(refused.value) == f"Task initialization failed: the image {name} cannot be used, {reason}"
+    assert str(refused.value) == f"Task initialization failed: cannot use image {name}: {reason}"
 
 
 def test_registry_that_does_not_answer(tmp_path, monkeypatch):
     monkeypatch.setattr(store, "ANSWER", 0.5)
     with socket.create_server(("127.0.0.1", 0)) as deaf:
         address = f"http://127.0.0.1:{deaf.getsockname()[1]}"
-        with pytest.raises(job.JobError, match=r"its registry takes more than 0\.5 s"):
+        with pytest.raises(job.JobError, match=r"skopeo timed out after 0\.5 s"):
             store_of(address, tmp_path).bring("a:1")
         with pytest.raises(job.Stopped):
             store_of(address, tmp_path, stopped=lambda: True).bring("a:1")

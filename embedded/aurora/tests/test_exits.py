@@ -19,10 +19,16 @@ def explained(ended=None, status="ASSIGNED", reason=REASON):
 @pytest.mark.parametrize(
     ("ended", "said"),
     [
-        (127 << 8, "Executor terminated with exit code 127 before it could run the task. A program is missing"),
-        (1 << 8, "exit code 1 before it could run the task. The file stderr beside its sandbox on agent1 may say why."),
+        (
+            127 << 8,
+            "Executor terminated with exit code 127 before it could run the task. A required program, such as python3, is missing",
+        ),
+        (
+            1 << 8,
+            "exit code 1 before it could run the task. See the stderr file next to the task's sandbox on agent1 for details.",
+        ),
         (9, "Executor terminated by signal 9 before"),
-        (None, "Executor terminated before it could run the task. The file stderr"),
+        (None, "Executor terminated before it could run the task. See the stderr file"),
     ],
 )
 def test_how_an_executor_ended_is_told(ended, said):

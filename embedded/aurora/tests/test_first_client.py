@@ -43,7 +43,7 @@ def test_each_command_has_one_of_today(capsys, typed, today):
     for short, long in keys.items():
         words, wanted = ([word.replace(short, long) for word in some] for some in (words, wanted))
     assert first_client.today(words) == wanted
-    assert f"Use instead: aurora {' '.join(wanted)}" in capsys.readouterr().err
+    assert f"The current equivalent is: aurora {' '.join(wanted)}" in capsys.readouterr().err
 
 
 def test_command_for_an_agent_stays_as_it_is():
@@ -63,7 +63,7 @@ def test_what_is_typed_today_stays(capsys, typed):
 
 
 def test_list_with_schedules_says_what_to_type():
-    with pytest.raises(Exit, match="type `aurora cron show"):
+    with pytest.raises(Exit, match="run `aurora cron show"):
         first_client.today(["list_jobs", "--show-cron", "example/www-data"])
 
 

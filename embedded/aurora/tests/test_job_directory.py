@@ -98,16 +98,16 @@ def test_a_plan_is_shown_and_then_carried_out(play, world, tmp_path):
     code, said = play("--check", jobs_detailed_exitcode=True, jobs_plan_file="plan.json")
     assert (code, world.states("web")) == (2, {}), said
     assert "www-data/prod/web  service  create" in said
-    assert "1 job of the cluster west left out" in said
+    assert "skipped 1 job for cluster west" in said
     kept = json.loads((tmp_path / "plan.json").read_text())
     assert [(row["key"], row["state"], row["file"]) for row in kept["plan"]] == [
         ("www-data/prod/web", "create", "web.aurora")
     ]
     code, said = play()
     assert (code, world.states("web")) == (0, {0: "RUNNING", 1: "RUNNING"}), said
-    assert "www-data/prod/web  service  done   runs, 2 of 2" in said
+    assert "www-data/prod/web  service  done   running, 2 of 2" in said
     code, said = play("--check", jobs_detailed_exitcode=True)
-    assert (code, "1 in all: 1 same." in said) == (0, True), said
+    assert (code, "1 in total: 1 same." in said) == (0, True), said
 
 
 def test_nothing_changes_with_an_error_in_one_file(play, world):
@@ -119,5 +119,5 @@ def test_nothing_changes_with_an_error_in_one_file(play, world):
     code, said = play(jobs_from="nowhere")
     assert (
         code,
-        f"Nothing has been changed. There is no {play.directory.parent}/nowhere on this computer." in said,
+        f"Nothing has been changed. {play.directory.parent}/nowhere not found on the controller." in said,
     ) == (2, True)

@@ -98,27 +98,30 @@ def test_collection(config, path, monkeypatch):
     ("text", "reason"),
     [
         ("jobs = [", "line 1: SyntaxError: '\\[' was never closed"),
-        ("x = 1", "no list `jobs`"),
+        ("x = 1", "does not define a `jobs` list"),
         (job(task="Task(processes=[Process(name='a', cmdline='true')])"), "resources is required"),
         (job("instances='many'"), "many"),
-        (job().replace("cluster='example', ", ""), r"it has: \(no cluster\)/www-data/prod/hello"),
+        (job().replace("cluster='example', ", ""), r"jobs in this file: \(no cluster\)/www-data/prod/hello"),
         (job("constraints={'host': '!'}"), "constraint host='!'"),
-        (job("constraints={'host': 'limit:0'}"), "constraint host='limit:0': must be"),
-        (job("constraints={'host': 'limit:x'}"), "constraint host='limit:x': must be"),
-        (job().replace("'www-data'", "'www data'"), "no job example/www-data/prod/hello; it has: 'example/www data"),
-        (job(task=TASK.replace("'a'", "'../a'")), "bad name '../a'"),
-        (job(task=TASK.replace("name='a'", "name='..'")), r"bad name '\.\.'"),
-        (job(task=TASK.replace("true", "{{nothing}}")), r"not bound: nothing \(--bind"),
+        (job("constraints={'host': 'limit:0'}"), "constraint host='limit:0': expected 'VALUE"),
+        (job("constraints={'host': 'limit:x'}"), "constraint host='limit:x': expected 'VALUE"),
+        (
+            job().replace("'www-data'", "'www data'"),
+            "job example/www-data/prod/hello not found; jobs in this file: 'example/www data",
+        ),
+        (job(task=TASK.replace("'a'", "'../a'")), "invalid process name '../a'"),
+        (job(task=TASK.replace("name='a'", "name='..'")), r"invalid process name '\.\.'"),
+        (job(task=TASK.replace("true", "{{nothing}}")), r"unbound variables: nothing \(use --bind"),
         (
             job(task=TASK.replace("resources", "constraints=order('a','b'), resources")),
-            "order names an unknown process: b",
+            "order refers to an unknown process: b",
         ),
-        (job("name='shop '").replace("name='hello', ", ""), "it has: 'example/www-data/prod/shop '"),
-        (job("instances=0"), "instances=0: a job needs at least one"),
-        (job(task=TASK.replace("64*MB", "64")), r"ram=64 is less than 1 MB, because the unit is bytes: write 64\*MB"),
-        (job(task=TASK.replace("cpu=0.5", "cpu=0")), "cpu=0: it must be above 0"),
-        (job("update_config=UpdateConfig(max_total_failures=1)"), "must be below the number of instances, which is 1"),
-        (job("update_config=UpdateConfig(watch_secs=-1)"), "watch_secs=-1 must not be below 0"),
+        (job("name='shop '").replace("name='hello', ", ""), "jobs in this file: 'example/www-data/prod/shop '"),
+        (job("instances=0"), "instances=0: a job must have at least one instance"),
+        (job(task=TASK.replace("64*MB", "64")), r"ram=64 is less than 1 MB \(the unit is bytes\): did you mean 64\*MB"),
+        (job(task=TASK.replace("cpu=0.5", "cpu=0")), "cpu=0: must be greater than 0"),
+        (job("update_config=UpdateConfig(max_total_failures=1)"), r"must be less than the number of instances \(1\)"),
+        (job("update_config=UpdateConfig(watch_secs=-1)"), "watch_secs=-1 must not be negative"),
         (job("update_config=UpdateConfig(pulse_interval_secs=9)"), "pulse_interval_secs must be at least 60"),
         (job("cron_collision_policy='WAIT'"), "KILL_EXISTING, CANCEL_NEW or RUN_OVERLAP"),
         (job("announce=Announcer(portmap={'a': 'b', 'b': 'a'})"), "portmap: [ab] refers to itself"),
@@ -131,7 +134,7 @@ def test_bad_job_is_refused_by_name(job_file, text, reason):
 
 def test_jobs_with_one_name_keep_nobody_from_the_others(config, job_file):
     job_file(f"{job()}\njobs += [jobs[0](name='twice')] * 2")
-    with pytest.raises(job_file.error, match="2 jobs are called example/www-data/prod/twice"):
+    with pytest.raises(job_file.error, match="job example/www-data/prod/twice is defined 2 times"):
         config.load(str(job_file.directory / "job.aurora"), "example/www-data/prod/twice")
 
 
@@ -236,7 +239,7 @@ def test_update_strategies(job_file, given, strategy, size, whole):
 
 
 def test_two_ways_to_say_how_large_a_batch_is_are_refused(job_file):
-    with pytest.raises(job_file.error, match="remove batch_size and wait_for_batch_completion"):
+    with pytest.raises(job_file.error, match="batch_size and wait_for_batch_completion cannot be combined"):
         job_file(job("instances=9, update_config=UpdateConfig(batch_size=2, update_strategy=QueueUpdateStrategy())"))
 
 
@@ -329,7 +332,7 @@ def test_ports_are_those_that_the_scheduler_has_to_choose(config, job_file):
     assert config.describe.notes(made["raw"]) == [said]
     assert ports(made := job_file(fixed)) == []
     assert config.describe.notes(made["raw"]) == [
-        "portmap: http has a fixed port. Other jobs can take it, unless this job has a constraint 'dedicated'"
+        "portmap: http uses a static port. Other jobs may take the port unless this job has a 'dedicated' constraint"
     ]
     assert config.describe.notes({**made["raw"], "constraints": {"dedicated": "www-data/edge"}}) == []
     assert ports(job_file(job(task=TASK.replace("true", "serve {{thermos.ports[café/ui]}}")))) == ["café/ui"]

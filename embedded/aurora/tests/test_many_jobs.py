@@ -84,12 +84,14 @@ def test_a_file_that_others_include_counts_once_and_need_not_stand_alone(many):
     }
     read = many.read()
     assert (sorted(read["jobs"]), read["errors"]) == (["www-data/prod/first", "www-data/prod/second"], [])
-    assert read["notes"] == ["words.aurora has no list `jobs`, and no other file includes it"]
+    assert read["notes"] == ["words.aurora does not define a `jobs` list and is not included by any other file"]
 
 
 def test_two_files_with_the_same_job_are_refused_where_they_differ(many):
     many.texts = {"a.aurora": service("web"), "b.aurora": service("web", command="sleep 61")}
-    assert many.read()["errors"] == ["b.aurora: example/www-data/prod/web is in a.aurora too, with other settings"]
+    assert many.read()["errors"] == [
+        "b.aurora: example/www-data/prod/web is also defined in a.aurora with different settings"
+    ]
     many.texts["b.aurora"] = service("web")
     assert many.read()["errors"] == []
 
@@ -111,8 +113,8 @@ def test_all_errors_are_told_with_file_and_line(many):
         "c.aurora",
         "d.aurora",
     ]
-    assert "www-data/prod/web: not bound: seconds" in errors[3]
-    assert "max_total_failures must be below the number of instances" in errors[4]
+    assert "www-data/prod/web: unbound variables: seconds" in errors[3]
+    assert "max_total_failures must be less than the number of instances" in errors[4]
     many.bind = {"seconds": "60"}
     del many.texts["a.aurora"], many.texts["b.aurora"], many.texts["d.aurora"], many.texts["e.aurora"]
     assert many.read()["errors"] == []
@@ -125,7 +127,7 @@ def test_a_file_that_does_not_end_is_named(many, monkeypatch):
     many.texts = {"a.aurora": "while True:\n    pass\n"}
     (error,) = many.read()["errors"]
     assert error.startswith("a.aurora, line ")
-    assert "reading it takes more than 1 s" in error
+    assert "timed out after 1 s while reading the file" in error
 
 
 def test_jobs_of_other_clusters_are_left_out(many):
@@ -133,7 +135,7 @@ def test_jobs_of_other_clusters_are_left_out(many):
     read = many.read()
     assert (sorted(read["jobs"]), read["others"]) == (["www-data/prod/db", "www-data/prod/web"], {"west": 1})
     del many.texts["a.aurora"], many.texts["c.aurora"]
-    assert many.read()["errors"] == ["no job is for the cluster example, only for west"]
+    assert many.read()["errors"] == ["no jobs are defined for cluster example, only for west"]
 
 
 def test_a_file_with_jobs_is_never_passed_over_for_being_included(many):
@@ -169,7 +171,7 @@ def test_what_is_in_no_file_ends_only_below_the_given_keys(many, world):  # noqa
     assert many.states() == {"www-data/prod/web": "same", "www-data/prod/db": "left", "www-data/test/db": "left"}
     many.remove = ["www-data/prod"]
     assert many.states() == {"www-data/prod/web": "same", "www-data/prod/db": "remove", "www-data/test/db": "left"}
-    assert many.carry() == {"service www-data/prod/db": ("done", "ended")}
+    assert many.carry() == {"service www-data/prod/db": ("done", "killed")}
     many.remove, many.only = ["*"], ["www-data/prod"]
     assert many.states() == {"www-data/prod/web": "same"}
 
@@ -198,14 +200,14 @@ def test_a_run_that_was_cut_off_is_taken_up_again(many, world):  # noqa: F811
     many.plan()
     assert many.carry(times=2)["service www-data/prod/web"][0] == "going"
     state, why = many.plan()["www-data/prod/web"]
-    assert (state, why.partition(",")[0]) == ("update", "this update is under way")
+    assert (state, why.partition(",")[0]) == ("update", "update already in progress")
     assert many.carry() == {"service www-data/prod/web": ("done", "updated, 5 instances")}
     # One that only ends instances, and one that has just ended the only instance.
     for instances, command in ((1, "sleep 61"), (1, "sleep 62")):
         many.texts = {"a.aurora": service("web", instances=instances, command=command)}
         many.plan()
         many.carry(times=1)
-        assert many.plan()["www-data/prod/web"][1].startswith("this update is under way")
+        assert many.plan()["www-data/prod/web"][1].startswith("update already in progress")
         assert many.carry()["service www-data/prod/web"][0] == "done"
 
 
@@ -247,7 +249,7 @@ def test_an_update_to_something_else_is_left_to_who_began_it(many, world):  # no
     many.carry(times=1)
     many.texts = {"a.aurora": service("web", instances=5, command="sleep 62")}
     state, why = many.plan()["www-data/prod/web"]
-    assert (state, "is updating it to something else" in why) == ("refused", True)
+    assert (state, why.startswith("a different update, started by ")) == ("refused", True)
 
 
 def test_what_somebody_changed_by_hand_is_set_right(many, run):  # noqa: F811
@@ -275,18 +277,18 @@ def test_a_job_of_that_name_with_other_settings_is_not_taken_for_ours(many, run)
 def test_a_job_that_ends_runs_once_for_each_version(many, world, monkeypatch):  # noqa: F811
     many.texts = {"a.aurora": service("load").replace("Service(", "Job(")}
     world.fate = lambda _task: "TASK_FINISHED"
-    assert many.apply() == {"job www-data/prod/load": ("done", "has ended")}
+    assert many.apply() == {"job www-data/prod/load": ("done", "finished")}
     monkeypatch.setattr("getpass.getuser", lambda: "somebody else")
-    assert many.plan() == {"www-data/prod/load": ("same", "it has ended")}
+    assert many.plan() == {"www-data/prod/load": ("same", "already finished")}
     many.texts = {"a.aurora": many.texts["a.aurora"].replace("sleep 60", "sleep 61")}
-    assert many.plan() == {"www-data/prod/load": ("create", "it has ended, with other settings")}
+    assert many.plan() == {"www-data/prod/load": ("create", "previously ran with different settings")}
 
 
 def test_what_this_scheduler_does_not_do_is_refused_with_its_reason(many):
     cron = service("night").replace("Service(", "Job(cron_schedule='0 3 * * *', ")
     many.texts = {"a.aurora": cron, "b.aurora": "quotas = {'www-data': Resources(cpu=4, ram=2*GB, disk=10*GB)}\n"}
     assert many.plan() == {
-        "www-data": ("refused", "The embedded scheduler has no quotas"),
+        "www-data": ("refused", "The embedded scheduler does not support quotas"),
         "www-data/prod/night": ("refused", "Not supported by the embedded scheduler: cron jobs"),
     }
 
@@ -332,8 +334,8 @@ def test_cron_jobs_and_quotas_become_what_the_files_say(many, real):
     many.texts = {"a.aurora": night.replace("0 3", "0 4"), "b.aurora": quota.replace("cpu=4", "cpu=5")}
     assert many.plan() == {
         "www-data": ("update", "numCpus 4 -> 5"),
-        "www-data/prod/night": ("update", "its next run has the new settings"),
-        "www-data/prod/other": ("remove", "in no file"),
+        "www-data/prod/night": ("update", "the new settings will apply from the next run"),
+        "www-data/prod/other": ("remove", "not in any job file"),
     }
     assert '+  "cronSchedule": "0 4 * * *",' in many.rows[1].change.splitlines()
     assert {said for _status, said in many.carry().values()} == {"set", "scheduled", "descheduled"}

@@ -115,7 +115,7 @@ def test_quota(run, double):
     )
     assert json.loads(ok(run("quota", "get", "--write-json", "example/www-data"))) == double.answers["getQuota"]
     said = run("set_quota", "example", "www-data", "1.5", "2G", "512")
-    assert said == (0, "", "Quota of www-data: CPU 1.5 core(s), RAM 2048 MB, Disk 512 MB\n")
+    assert said == (0, "", "Quota for www-data: CPU 1.5 core(s), RAM 2048 MB, Disk 512 MB\n")
     ok(run("increase_quota", "example", "www-data", "1", "1G", "0"))
     sums = [
         {name: value for item in call["quota"]["resources"] for name, value in item.items()}
@@ -155,7 +155,7 @@ def test_hosts_that_can_go_down(run, double, tmp_path):
     assert ok(run("sla_list_safe_domain", "-o", "jobs", "example", "99", "30m")) == "h0\nh1\nh2\n"
     (tmp_path / "jobs").write_text(f"{KEY} many 5m\n")
     code, _out, err = run("sla_list_safe_domain", "-o", "jobs", "example", "99", "30m")
-    assert (code, "jobs, line 1, is not JOB PERCENTAGE DURATION" in err) == (3, True)
+    assert (code, "jobs, line 1: expected JOB PERCENTAGE DURATION" in err) == (3, True)
     assert ok(run("sla_probe_hosts", "--hosts=h2,h0", "example", "90", "2h")).splitlines() == [
         f"h0\t{KEY}\t0.00\tFalse\tn/a",
         f"h2\t{KEY}\t0.00\tFalse\t3600",
@@ -179,7 +179,7 @@ def test_drain_spares_jobs_that_would_have_too_few_tasks(run, double, tmp_path):
 
     double.answers["getTasksWithoutConfigs"] = there
     code, out, err = run("host_drain", "--hosts=h0,h1", "--unsafe_hosts_file=left", "example")
-    assert (code, "Not drained, because jobs would have too few tasks left: h0" in err) == (4, True)
+    assert (code, "not drained because some jobs would be left with too few tasks: h0" in err) == (4, True)
     assert (modes, (tmp_path / "left").read_text()) == ({"h0": "SCHEDULED", "h1": "DRAINED"}, "h0\n")
     assert out == f"h0\t{KEY}\t5.00\tFalse\tn/a\n"
     assert run("host_drain", "--hosts=h0", "--override_percentage=1", "example")[0] == 6
@@ -249,12 +249,12 @@ def test_task_by_ssh(run, double, monkeypatch):
     agent |= {"decided": "true", "code": 255}
     assert run("task", "ssh", f"{KEY}/1", "-l", "me", "-L", "8080:http", "--executor-sandbox", "-c", "ls")[0] == 4
     assert called[2] == ["ssh", "-t", "-L", "8080:agent1:31001", "me@agent1", f"cd {path};ls"]
-    closed = "1 of 1 hosts could not be reached by ssh"
+    closed = "1 of 1 hosts could not be reached over SSH"
     assert run("task", "run", KEY, "ls")[::2] == (255, f"{closed}\n")
     for code, output in ((255, "Permission denied (publickey)."), (1, "This account is currently not available.")):
         agent |= {"code": code, "output": output}
         said = run("task", "run", KEY, "ls")
-        assert (said[0], f"{closed}. They refuse to log in www-data" in said[2]) == (255, True)
+        assert (said[0], f"{closed}. Login as www-data was denied" in said[2]) == (255, True)
     for wrong in (
         ["ssh", KEY, "-c", "ls"],
         ["ssh", f"{KEY}/1", "-L", "80:admin"],

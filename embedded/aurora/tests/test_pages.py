@@ -119,7 +119,7 @@ def test_no_page_is_wider_than_the_screen(cluster, tmp_path):
 def test_roles_come_first_and_states_are_counted(cluster, tmp_path):
     page = chromium(tmp_path, "--virtual-time-budget=1000", "--dump-dom", f"{cluster.url}/scheduler")
     shown = text_of(page)
-    columns = "Pending Throttled Starting Running Ending Failed Ended"
+    columns = "Pending Throttled Starting Running Stopping Failed Ended"
     assert f"Roles (2) Role Jobs {columns} nobody 1 0 0 0 0 0 0 1 www-data 4 1 1 0 2 0 1 1" in shown
     assert f"Jobs (5) Job {columns} nobody/devel/once" in shown
     assert "www-data/prod/web 0 0 0 2 0 0 0" in shown
@@ -156,7 +156,7 @@ def test_job_page_shows_configuration_and_reasons(cluster):
     assert '"resources": [ { "numCpus": 0.01 }, { "ramMb": 1 }, { "diskMb": 1 }, { "namedPort": "http" } ]' in shown
     assert "Constraint not satisfied: zone" in text_of(get(f"{cluster.url}/scheduler/www-data/prod/waits")[1])
     ended = text_of(get(f"{cluster.url}/scheduler/www-data/prod/fails")[1])
-    assert "Ended tasks (1)" in ended
+    assert "Completed tasks (1)" in ended
     assert "Failed processes: fails" in ended
     assert get(f"{cluster.url}/scheduler/www-data/prod/nothing")[0] == 404
 
@@ -177,7 +177,7 @@ def test_observer_fills_in_ports_and_says_when_a_log_is_empty(cluster):
     for back in (f"/task/{task}", f"/file/{task}/.logs/web/0"):
         assert f'href="{back}"' in log
     empty = text_of(browse(f"{cluster.observer}/file/{task}/.logs/web/0/stderr"))
-    assert "0 bytes Nothing has been written here." in empty
+    assert "0 bytes This file is empty." in empty
 
 
 def test_file_whose_name_is_no_text_is_shown(cluster):

@@ -17,9 +17,9 @@ job_file = test_job_files.job_file
     ("line", "instead"),
     [
         ("raise ValueError, 'x'", r"raise ERROR\(TEXT\)"),
-        ("x = 1 <> 2", "!= for <>"),
+        ("x = 1 <> 2", "!= instead of <>"),
         ("x = `1`", "repr"),
-        ("x = 10L", "without L"),
+        ("x = 10L", "without the L suffix"),
         ("x = 0755", "0o755"),
         ("try:\n  pass\nexcept ValueError, e:\n  pass", "except ERROR as NAME"),
         ("import urllib2", "urllib.request"),
@@ -29,17 +29,17 @@ job_file = test_job_files.job_file
         ("dict.iteritems({})", r"items\(\)"),
         ("{}.keys() + ['x']", r"list\(DICTIONARY.keys\(\)\)"),
         ("{1: 2}.keys()[0]", r"list\(DICTIONARY.keys\(\)\)"),
-        ("'x'.decode('utf-8')", "the text without decode()"),
-        ("if True:\n\tx = 1\n        y = 2", "blanks"),
+        ("'x'.decode('utf-8')", "the string without decode()"),
+        ("if True:\n\tx = 1\n        y = 2", "spaces instead of tabs"),
         ("[1].sort(cmp=None)", "key=FUNCTION"),
         ("from urllib import urlencode", "urllib.parse"),
-        ("from itertools import izip", "without the i"),
-        ("import itertools; itertools.izip", "without the i"),
+        ("from itertools import izip", "the built-in map, filter or zip"),
+        ("import itertools; itertools.izip", "the built-in map, filter or zip"),
         ("import string; string.join(['a'], '-')", "TEXT.join"),
         ("import string; string.uppercase", "string.ascii_letters"),
         ("import urllib; urllib.quote('a b')", "urllib.parse"),
         ("import operator; operator.div(4, 2)", "operator.floordiv"),
-        ("None < 1", "one type on both sides"),
+        ("None < 1", "the same type on both sides"),
         ("import base64; base64.b64encode('x')", r"TEXT.encode\(\)"),
         ("'run ' + b'x'", r"OUTPUT.decode\(\)"),
         ("import hashlib; hashlib.md5('x')", "encode"),
@@ -48,13 +48,15 @@ job_file = test_job_files.job_file
     ],
 )
 def test_file_of_python_2_is_told_what_to_write(job_file, line, instead):
-    with pytest.raises(job_file.error, match=rf"line \d+: .*this is Python 2, and .*: write .*{instead}"):
+    with pytest.raises(job_file.error, match=rf"line \d+: .*this is Python 2 code, but .*: use .*{instead}"):
         job_file(f"{line}\n{job()}")
 
 
 @pytest.mark.parametrize("line", ["from sys import maxint", "'x'.encode('hex')", "import Queue"])
 def test_other_file_of_python_2_is_told_so(job_file, line):
-    with pytest.raises(job_file.error, match=r"\(this is Python 2, and job files are Python 3 here\)$"):
+    with pytest.raises(
+        job_file.error, match=r"\(this is Python 2 code, but this client reads job files as Python 3\)$"
+    ):
         job_file(f"{line}\n{job()}")
 
 
@@ -101,29 +103,32 @@ def test_what_both_pythons_can_mean_is_what_it_was(job_file, expression, text):
 
 
 def test_view_in_a_text_is_refused(job_file):
-    with pytest.raises(job_file.error, match=r"a text contains 'dict_keys\(\[': convert the value with list"):
+    with pytest.raises(job_file.error, match=r"a string contains 'dict_keys\(\[': convert the value with list"):
         job_file(job(task=TASK.replace("'true'", "'echo %s' % {'a': 1}.keys()")))
 
 
 @pytest.mark.parametrize(
     ("text", "said"),
     [
-        ("x = 3/2", "line 1: 3/2 is 1 for Aurora's client and 1.5 in Python 3: write 3//2 or 3/2.0"),
+        ("x = 3/2", "line 1: 3/2 is 1 in Python 2 but 1.5 in Python 3: use 3//2 or 3/2.0"),
         ("x = 3\nx /= 2", "line 2: 3/2 is 1"),
-        ("conf = {'heap': 1025}\nconf['heap'] /= 2", "line 2: 1025/2 is 512 for Aurora's client and 512.5 in Python 3"),
+        ("conf = {'heap': 1025}\nconf['heap'] /= 2", "line 2: 1025/2 is 512 in Python 2 but 512.5 in Python 3"),
         ("x = int(-5/2)", "-5/2 is -3"),
         (
             r"x = 'a'" + "\n" + r"""x = "\xe2\x9c\x93 done\"" """,
-            'line 2: "\\xe2\\x9c\\x93 done\\"" is \'✓ done"\' for Aurora\'s client',
+            'line 2: "\\xe2\\x9c\\x93 done\\"" is \'✓ done"\' in Python 2',
         ),
         (
             "'%s' % round(2.4)",
-            "line 1: a text has 2.0 from round() for Aurora's client and 2 in Python 3: write int(round",
+            "line 1: the result of round() is formatted as 2.0 in Python 2 but 2 in Python 3: use int(round",
         ),
-        ("map(max, [1, 2], [3])", "line 1: map stops at the end of the longest list for Aurora's client"),
-        ("\noct(493)", "line 2: oct(493) is 0755 for Aurora's client and 0o755 in Python 3: write '0%o' % 493"),
-        ("round(2.5)", "line 1: round(2.5) is 3 for Aurora's client and 2 in Python 3: write 3"),
-        ("n = 'a'\n[n for n in 'xy']\ny = n", "line 3: n is changed by the list in line 2 for Aurora's client only"),
+        ("map(max, [1, 2], [3])", "line 1: map() stops at the end of the longest list in Python 2"),
+        ("\noct(493)", "line 2: oct(493) is 0755 in Python 2 but 0o755 in Python 3: use '0%o' % 493"),
+        ("round(2.5)", "line 1: round(2.5) is 3 in Python 2 but 2 in Python 3: use 3"),
+        (
+            "n = 'a'\n[n for n in 'xy']\ny = n",
+            "line 3: n is overwritten by the list comprehension on line 2 in Python 2 but not",
+        ),
     ],
 )
 def test_what_would_change_its_sense_in_silence_is_refused(job_file, text, said):
@@ -220,7 +225,7 @@ def test_installed_program_reads_a_file_the_same_each_time(installed, tmp_path):
     seen = inspect("__import__('os').environ.get('PYTHONHASHSEED')")
     assert json.loads(seen.stdout)["task"]["processes"][0]["cmdline"] == "8"  # as for what it starts
     code, said = (done := inspect("'run %s' % __import__('subprocess').check_output('date')")).returncode, done.stderr
-    assert (code, "write OUTPUT.decode()" in said, "job.aurora, line 1: BytesWarning" in said) == (3, True, True), said
+    assert (code, "use OUTPUT.decode()" in said, "job.aurora, line 1: BytesWarning" in said) == (3, True, True), said
     said = inspect("__import__('subprocess').check_output('date')").stderr
     assert "line 1: task.processes[0].cmdline: str() on a bytes instance" in said
-    assert "write OUTPUT.decode()" in said
+    assert "use OUTPUT.decode()" in said

@@ -73,7 +73,7 @@ def test_restored_state_is_what_runs(cluster):
     assert (code, out, err) == (
         1,
         "",
-        f"recovery-tool: 127.0.0.18 leads at {ROOT}: stop all schedulers first\n",
+        f"recovery-tool: 127.0.0.18 is still the leader at {ROOT}: stop all schedulers first\n",
     )
     cluster.stop("only")
     shutil.rmtree(cluster.base / "only")
@@ -88,7 +88,7 @@ def test_restored_state_is_what_runs(cluster):
     assert (code, err) == (0, "-batch-size=10 has no effect in the embedded scheduler\n")
     lines = out.splitlines()
     assert lines[1:3] == ["1 tasks restored", "1 hosts restored"]
-    replaced = json.loads(Path(lines[0].removeprefix("The former state is in ")).read_text())
+    replaced = json.loads(Path(lines[0].removeprefix("Saved the previous state to ")).read_text())
     assert {task["assignedTask"]["task"]["job"]["name"] for task in replaced["tasks"].values()} == {"older", "younger"}
     start(cluster)
     until("the older one runs again", lambda: running(cluster, "older"), 60)
@@ -105,13 +105,16 @@ def test_restored_state_is_what_runs(cluster):
     ("text", "reason"),
     [
         ("", "Expecting value"),
-        ("[]", "it is not a backup of the embedded scheduler"),
+        ("[]", "not a backup of the embedded scheduler"),
         ("[" * 100000, "maximum recursion depth exceeded"),
-        ("{}", "it is not a backup of the embedded scheduler"),
-        ('{"frameworkId": 1, "tasks": {}}', "Malformed frameworkId: 1 instead of str"),
-        ('{"frameworkId": null, "tasks": {"a": {}}}', "tasks/a: Malformed status: None instead of str"),
-        ('{"frameworkId": null, "tasks": [1]}', "cannot be used"),
-        ('{"frameworkId": null, "tasks": {}, "hosts": {"h": {"mode": 1}}}', "hosts/h: Malformed mode: 1"),
+        ("{}", "not a backup of the embedded scheduler"),
+        ('{"frameworkId": 1, "tasks": {}}', "Malformed frameworkId: expected str, got 1"),
+        ('{"frameworkId": null, "tasks": {"a": {}}}', "tasks/a: Malformed status: expected str, got None"),
+        ('{"frameworkId": null, "tasks": [1]}', "cannot use -backup="),
+        (
+            '{"frameworkId": null, "tasks": {}, "hosts": {"h": {"mode": 1}}}',
+            "hosts/h: Malformed mode: expected str, got 1",
+        ),
         (None, "No such file or directory"),
     ],
 )
@@ -120,14 +123,14 @@ def test_what_is_no_backup_is_refused(cluster, tmp_path, text, reason):
         (tmp_path / "backup").write_text(text)
     code, out, err = restore(cluster, tmp_path / "backup")
     assert (code, out) == (1, "")
-    assert err.startswith(f"recovery-tool: -backup={tmp_path / 'backup'} cannot be used: ")
+    assert err.startswith(f"recovery-tool: cannot use -backup={tmp_path / 'backup'}: ")
     assert reason in err
 
 
 @pytest.mark.parametrize(
     ("arguments", "reason"),
     [
-        (["-from", "LOG", "-to", "BACKUP"], "-from is given twice"),
+        (["-from", "LOG", "-to", "BACKUP"], "-from is specified more than once"),
         (["-backups=x"], "unknown flag -backups"),
         (["-batch-size", "many"], "-batch-size=many: must be an integer"),
         (["-zk_in_proc=true"], "-zk_in_proc=true is not supported by the embedded scheduler"),

@@ -141,7 +141,11 @@ def test_limit_counts_the_tasks_of_the_job_on_hosts_alike(scheduler, one, other)
 )
 def test_hosts_dedicated_to_another_role_are_refused(aurora, scheduler, constraint, allowed):
     config = {**SERVICE, "job": {**KEY, "name": "more"}, "constraints": [constraint]}
-    with contextlib.nullcontext() if allowed else pytest.raises(aurora.scheduler.Refused, match="are for other roles"):
+    with (
+        contextlib.nullcontext()
+        if allowed
+        else pytest.raises(aurora.scheduler.Refused, match="dedicated to other roles")
+    ):
         scheduler.create(config, 1)
     aurora.scheduler.tasks.check_config(config)  # what is stored is kept
 
@@ -232,30 +236,48 @@ def changed(path, new):
 @pytest.mark.parametrize(
     ("config", "reason"),
     [
-        (None, "Malformed task: None instead of dict"),
-        ({}, "Malformed task.job: None"),
-        (changed(["job"], "hello"), "Malformed task.job: 'hello' instead of dict"),
-        (changed(["job", "name"], 1), "Malformed task.job.name: 1 instead of str"),
-        (changed(["job", "name"], "a/b"), "Bad job key 'www-data/prod/a/b'"),
-        (changed(["job", "name"], "ü"), "Bad job key 'www-data/prod/ü'"),
-        (changed(["job", "name"], "x" * 200), "at most 200 in all"),  # Mesos refuses what the executor would be called
-        (changed(["job", "more"], "x"), "Bad job key"),
-        (changed(["isService"], "yes"), "Malformed task.isService: 'yes' instead of bool"),
-        (changed(["resources"], {}), "Malformed task.resources: {} instead of list"),
-        (changed(["resources"], [1]), "Malformed item of task.resources: 1 instead of dict"),
-        (changed(["resources", 0], {"numCpus": "0.1"}), "Malformed numCpus: '0.1' instead of float"),
-        (changed(["resources", 0], {"numCpus": True}), "Malformed numCpus: True"),
-        (changed(["resources", 0], {"numCpus": float("nan")}), "numCpus is nan"),
-        (changed(["resources", 0], {"numCpus": float("inf")}), "numCpus is inf"),
-        (changed(["resources", 0], {"numCpus": 0.0001}), "numCpus is 0.0001; a task needs at least 0.001"),
-        (changed(["resources", 1], {"ramMb": -1}), "ramMb is -1"),
+        (None, "Malformed task: expected dict, got None"),
+        ({}, "Malformed task.job: expected dict, got None"),
+        (changed(["job"], "hello"), "Malformed task.job: expected dict, got 'hello'"),
+        (changed(["job", "name"], 1), "Malformed task.job.name: expected str, got 1"),
+        (changed(["job", "name"], "a/b"), "Invalid job key 'www-data/prod/a/b'"),
+        (changed(["job", "name"], "ü"), "Invalid job key 'www-data/prod/ü'"),
+        (
+            changed(["job", "name"], "x" * 200),
+            "up to 200 characters in total",
+        ),  # Mesos refuses what the executor would be called
+        (changed(["job", "more"], "x"), "Invalid job key"),
+        (changed(["isService"], "yes"), "Malformed task.isService: expected bool, got 'yes'"),
+        (changed(["resources"], {}), "Malformed task.resources: expected list, got {}"),
+        (changed(["resources"], [1]), "Malformed item of task.resources: expected dict, got 1"),
+        (changed(["resources", 0], {"numCpus": "0.1"}), "Malformed numCpus: expected float, got '0.1'"),
+        (changed(["resources", 0], {"numCpus": True}), "Malformed numCpus: expected int, got True"),
+        (
+            changed(["resources", 0], {"numCpus": float("nan")}),
+            "numCpus must be a finite number of at least 0.001, got nan",
+        ),
+        (
+            changed(["resources", 0], {"numCpus": float("inf")}),
+            "numCpus must be a finite number of at least 0.001, got inf",
+        ),
+        (
+            changed(["resources", 0], {"numCpus": 0.0001}),
+            "numCpus must be a finite number of at least 0.001, got 0.0001",
+        ),
+        (changed(["resources", 1], {"ramMb": -1}), "ramMb must be a finite number of at least 0.001, got -1"),
         (changed(["resources", 1], {"ramMb": 10**400}), "Malformed ramMb"),
-        (changed(["resources", 2], {"namedPort": "http"}), "diskMb is 0"),
-        (changed(["resources", 2], {"namedPort": 80}), "Malformed namedPort: 80 instead of str"),
-        (changed(["constraints"], [{"name": "x"}]), "Malformed item of task.constraints.constraint: None"),
-        (changed(["constraints"], [{"name": "x", "constraint": {}}]), "Malformed constraint x.value: None"),
-        (changed(["constraints"], [value("x", 1)]), "Malformed item of constraint x.value.values: 1"),
-        (changed(["executorConfig", "data"], {}), "Malformed task.executorConfig.data: {} instead of str"),
+        (changed(["resources", 2], {"namedPort": "http"}), "diskMb must be a finite number of at least 0.001, got 0"),
+        (changed(["resources", 2], {"namedPort": 80}), "Malformed namedPort: expected str, got 80"),
+        (
+            changed(["constraints"], [{"name": "x"}]),
+            "Malformed item of task.constraints.constraint: expected dict, got None",
+        ),
+        (
+            changed(["constraints"], [{"name": "x", "constraint": {}}]),
+            "Malformed constraint x.value: expected dict, got None",
+        ),
+        (changed(["constraints"], [value("x", 1)]), "Malformed item of constraint x.value.values: expected str, got 1"),
+        (changed(["executorConfig", "data"], {}), "Malformed task.executorConfig.data: expected str, got {}"),
     ],
 )
 def test_malformed_task_is_refused_when_it_comes(aurora, scheduler, config, reason):
@@ -335,7 +357,7 @@ def test_task_that_cannot_be_placed_fails_alone(scheduler):
 def test_event_that_makes_no_sense_is_passed_over(scheduler, caplog):
     for event in ({}, [], None, {"type": "UPDATE"}, {"type": "OFFERS", "offers": {"offers": [{"id": 1}]}}):
         scheduler.attempt_event(event)
-    assert caplog.text.count("ignored, because it cannot be handled") == 5
+    assert caplog.text.count("ignoring an event that could not be handled") == 5
     launch(scheduler)
 
 
@@ -464,7 +486,7 @@ def test_clock_that_jumps_changes_no_interval(scheduler, monkeypatch, jump):
     scheduler.tick()
     assert len(scheduler.tasks("THROTTLED")) == 1  # the other one, which never ran: the first is due
     assert len(scheduler.tasks("PENDING")) == 1
-    assert scheduler.tasks("LOST")[0]["taskEvents"][-1]["message"] == "ASSIGNED for too long"
+    assert scheduler.tasks("LOST")[0]["taskEvents"][-1]["message"] == "Timed out in state ASSIGNED"
 
 
 # --- Mesos' streams --------------------------------------------------------------------------------------------------

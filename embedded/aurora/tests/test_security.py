@@ -48,15 +48,18 @@ def test_principal_and_secret_are_read(tmp_path):
     ("text", "reason"),
     [
         (None, "No such file"),
-        ("aurora_authentication_principal=x", "it has no 'aurora_authentication_secret'"),
-        ("aurora_authentication_principal=x\naurora_authentication_secret=hu:sh", "at a colon"),
+        ("aurora_authentication_principal=x", "missing property 'aurora_authentication_secret'"),
+        ("aurora_authentication_principal=x\naurora_authentication_secret=hu:sh", "must not contain a colon"),
         (
             "aurora_authentication_principal=x\naurora_authentication_secret=hu\\u20ac:sh",
-            "a backslash is not supported",
+            "must not contain .* a backslash",
         ),
-        ("aurora_authentication_principal=x\naurora_authentication_secret=hu:shé", "at a colon"),
-        ("aurora_authentication_principal=é\naurora_authentication_secret=x", "without accents"),
-        ("aurora_authentication_principal=x\naurora_authentication_secret", "it has no 'aurora_authentication_secret'"),
+        ("aurora_authentication_principal=x\naurora_authentication_secret=hu:shé", "must not contain a colon"),
+        ("aurora_authentication_principal=é\naurora_authentication_secret=x", "only accepts ASCII characters"),
+        (
+            "aurora_authentication_principal=x\naurora_authentication_secret",
+            "missing property 'aurora_authentication_secret'",
+        ),
     ],
 )
 def test_unusable_file_of_credentials_is_named(tmp_path, text, reason):
@@ -64,7 +67,7 @@ def test_unusable_file_of_credentials_is_named(tmp_path, text, reason):
     if text:
         write(path, text)
     with pytest.raises(
-        flags.FlagError, match=f"-framework_authentication_file={path} cannot be used: .*{reason}"
+        flags.FlagError, match=f"cannot use -framework_authentication_file={path}: .*{reason}"
     ) as refusal:
         security.credentials(SimpleNamespace(framework_authentication_file=path))
     assert "hu:sh" not in str(refusal.value)
@@ -105,25 +108,25 @@ def realm(path, mechanism="BASIC"):
     ("text", "reason"),
     [
         (None, "No such file"),
-        ("", "it has no .users."),
+        ("", "missing .users. section"),
         ("[main]\n\n[users]\nx = y\n[roles]\nadmin = *", r"supports only .users. and .roles., not \[main\]$"),
-        ("[users]\nhush", "its lines must be NAME = PASSWORD, ROLE"),
+        ("[users]\nhush", "expected lines of the form 'NAME = PASSWORD, ROLE"),
     ],
 )
 def test_unusable_file_of_users_is_named_without_its_passwords(tmp_path, text, reason):
     path = tmp_path / "shiro.ini"
     if text is not None:
         write(path, text)
-    with pytest.raises(flags.FlagError, match=f"-shiro_ini_path={path} cannot be used: .*{reason}") as refusal:
+    with pytest.raises(flags.FlagError, match=f"cannot use -shiro_ini_path={path}: .*{reason}") as refusal:
         realm(path)
     assert "hush" not in str(refusal.value)
 
 
 def test_users_need_a_file_and_a_file_a_mechanism(tmp_path, caplog):
-    with pytest.raises(flags.FlagError, match="BASIC needs -shiro_ini_path=FILE"):
+    with pytest.raises(flags.FlagError, match="BASIC requires -shiro_ini_path=FILE"):
         realm("")
     assert realm(tmp_path, "NONE") is None
-    assert "everybody has full access" in caplog.text
+    assert "everyone has full access" in caplog.text
 
 
 def test_users_and_their_permissions(tmp_path):
@@ -167,7 +170,7 @@ def test_client_takes_its_password_from_netrc(headers, aurora):
     assert headers("machine other login a password b") is None
     assert headers('machine leader login web password "l#t \\"m\\\\e ü"') == mesos.basic("web", 'l#t "m\\e ü')
     assert headers("default login a password b", "https://leader:8081") == mesos.basic("a", "b")
-    with pytest.raises(aurora.client.Exit, match="netrc, line 1, cannot be read") as refusal:
+    with pytest.raises(aurora.client.Exit, match=r"Cannot read .*netrc: syntax error on line 1") as refusal:
         headers("machine leader login a passwd hush")
     assert (refusal.value.code, "hush" in str(refusal.value)) == (3, False)
 
@@ -263,8 +266,8 @@ def test_stranger_may_ask_and_change_nothing(secured):
     ]:
         assert ask(secured, call, **arguments)[0] == 401
         status, text, _headers = ask(secured, call, web, **arguments)
-        assert (status, "web is not permitted to thrift." in text) == (403, True), text
-    assert "is unknown" in ask(secured, "abortJobUpdate", ("sally", "apple"), job=key)[1]
+        assert (status, "web lacks permission thrift." in text) == (403, True), text
+    assert "its status is unknown" in ask(secured, "abortJobUpdate", ("sally", "apple"), job=key)[1]
 
 
 def test_stranger_registers_no_framework(secured, monkeypatch):
@@ -273,7 +276,7 @@ def test_stranger_registers_no_framework(secured, monkeypatch):
             monkeypatch.setenv(name, value)
     master, call = f"127.0.0.2:{secured.master_port}", {"type": "SUBSCRIBE"}
     for authorization in (None, mesos.basic("aurora", "guess")):
-        with pytest.raises(mesos.MesosError, match="answers 401 to SUBSCRIBE"):
+        with pytest.raises(mesos.MesosError, match=r"SUBSCRIBE to .* returned HTTP 401"):
             mesos.Stream(master, "/api/v1/scheduler", call, authorization=authorization, context=mesos.tls())
     monkeypatch.delenv("LIBPROCESS_SSL_CA_FILE")
     with pytest.raises(mesos.MesosError, match="certificate verify failed"):

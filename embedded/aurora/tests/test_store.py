@@ -93,7 +93,7 @@ def test_unreadable_task_is_named_and_left_alone(zk, lead, caplog, data):
     zk.create(f"{ROOT}/tasks/broken", data)
     scheduler = lead()
     assert len(scheduler.tasks("PENDING")) == 2
-    assert f"ignored, because it cannot be read: {ROOT}/tasks/broken: " in caplog.text
+    assert f"ignoring unreadable znode {ROOT}/tasks/broken: " in caplog.text
     with scheduler.changing():
         scheduler.tick()
     assert zk.get(f"{ROOT}/tasks/broken")[0] == data
@@ -104,7 +104,7 @@ def test_framework_id_that_mesos_would_refuse_is_none(zk, lead, caplog, data):
     lead()
     zk.set(f"{ROOT}/framework", data)
     assert lead().store.framework_id is None
-    assert f"registering again, because there is no framework id in {ROOT}/framework: " in caplog.text
+    assert f"as a new framework because {ROOT}/framework contains an invalid framework ID: " in caplog.text
 
 
 def test_ended_task_that_lacks_something_is_forgotten_in_its_time(zk, lead):
@@ -137,7 +137,7 @@ def test_unreadable_update_or_host_is_left_out(zk, lead, caplog, path, change):
     zk.set(f"{ROOT}/{path}", json.dumps({**json.loads(zk.get(f"{ROOT}/{path}")[0]), **change}).encode())
     tables = lead().store.tables
     assert sorted(map(len, (tables["updates"], tables["hosts"]))) == [0, 1]
-    assert "ignored, because it cannot be read" in caplog.text
+    assert "ignoring unreadable znode" in caplog.text
 
 
 def test_update_that_grows_too_large_ends_alone(zk, lead, aurora, caplog):
@@ -158,7 +158,7 @@ def test_update_that_grows_too_large_ends_alone(zk, lead, aurora, caplog):
             scheduler.tick()
         place(scheduler, offer())
         report(scheduler, "TASK_RUNNING", "ASSIGNED")
-    assert "deleted, because it could not end otherwise: update " in caplog.text
+    assert "because its final state could not be stored: " in caplog.text
     assert lead().store.tables["updates"] == {}
     assert len(scheduler.tasks("RUNNING")) == 3
 
@@ -174,7 +174,7 @@ def test_paused_update_that_has_no_room_can_be_aborted(zk, lead, aurora):
     with scheduler.changing():
         scheduler.updates.start(**request)
         scheduler.updates.change("pause", KEY)
-    with pytest.raises(aurora.scheduler.Refused, match="takes 10000"), scheduler.changing():
+    with pytest.raises(aurora.scheduler.Refused, match=r"is too large \(10000"), scheduler.changing():
         scheduler.updates.change("resume", KEY)
     with scheduler.changing():
         scheduler.updates.change("abort", KEY)
@@ -211,7 +211,9 @@ def test_task_that_cannot_be_written_is_failed_and_others_go_on(zk, lead, aurora
     place(scheduler, offer())
     assert [task["assignedTask"]["task"]["job"]["name"] for task in scheduler.tasks("ASSIGNED")] == ["hello"]
     (failed,) = scheduler.tasks("FAILED")
-    assert failed["taskEvents"][-1]["message"] == "The scheduler cannot continue the task: Refused: takes 1000001 bytes"
+    assert (
+        failed["taskEvents"][-1]["message"] == "The scheduler failed to process the task: Refused: takes 1000001 bytes"
+    )
     assert stored(zk) == scheduler.store.tasks
 
 
@@ -235,7 +237,7 @@ def test_task_that_may_not_be_written_does_not_keep_others_from_it(zk, lead, aur
     place(scheduler, offer())
     assert stored(zk)[closed]["status"] == "PENDING"
     assert stored(zk)[open_one]["status"] == "ASSIGNED"
-    assert f"{ROOT}/tasks/{closed} keeps an old state, because ZooKeeper refuses to change it" in caplog.text
+    assert f"{ROOT}/tasks/{closed} is out of date because ZooKeeper rejected the write" in caplog.text
 
 
 def test_what_everybody_could_change_is_taken_over(zk, zookeeper, lead, aurora):
@@ -275,7 +277,7 @@ def test_garbage_where_masters_and_leaders_are_announced(zk, aurora, caplog):
         zk.create(f"{ROOT}/member_1", data, makepath=True)
         assert aurora.zookeeper.leader(zk, ROOT) is None
         zk.delete(f"{ROOT}/member_1")
-    assert f"{ROOT}/member_1 has no readable content" in caplog.text
+    assert f"cannot parse znode {ROOT}/member_1" in caplog.text
 
 
 def test_large_job_is_written_without_the_lock(lead, monkeypatch):

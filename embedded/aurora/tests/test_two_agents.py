@@ -77,9 +77,12 @@ def test_hosts_are_refused_before_anything_is_changed(pair):
         ([], "Please specify either --filename or --hosts"),
         (["--hosts=127.0.0.4", "--filename=x"], "Please specify either --filename or --hosts"),
         (["--filename=missing"], "No such file or directory: 'missing'"),
-        (["--hosts=127.0.0.4,elsewhere"], "No agent has offered resources as host elsewhere"),
-        (["--hosts=,"], "No agent has offered resources as host (none given)"),
-        (["--hosts=127.0.0.4", "--post_drain_script=missing"], "No such file, or not executable: missing"),
+        (["--hosts=127.0.0.4,elsewhere"], "Unknown host elsewhere: the scheduler has received no offers"),
+        (["--hosts=,"], "No hosts specified"),
+        (
+            ["--hosts=127.0.0.4", "--post_drain_script=missing"],
+            "Post-drain script not found or not executable: missing",
+        ),
     ):
         code, out, err = admin(pair, "host_drain", *arguments)
         assert (code, out, said in err) == (6, "", True), err

@@ -31,17 +31,17 @@ def test_blanks_in_constraints_do_not_count(job_file, given, meant):
 @pytest.mark.parametrize(
     ("fields", "said"),
     [
-        ("constraints={'host': 'limit=1'}", "constraint host='limit=1': write limit:1"),
-        ("constraints={'host': 'Limit:3'}", "constraint host='Limit:3': write limit:3"),
+        ("constraints={'host': 'limit=1'}", "constraint host='limit=1': did you mean limit:1"),
+        ("constraints={'host': 'Limit:3'}", "constraint host='Limit:3': did you mean limit:3"),
         (
             "constraints={'rack': 1.10}",
-            "line 1: constraints[rack]=1.10 is a number and becomes 1.1: write '1.10'",
+            "line 1: constraints[rack]=1.10 is a number and would be read as 1.1: quote it as '1.10'",
         ),
         (
             "container=Mesos(\\nimage=DockerImage(name='python', tag=3.10))",
-            "line 2: container.image.tag=3.10 is a number and becomes 3.1: write '3.10'",
+            "line 2: container.image.tag=3.10 is a number and would be read as 3.1: quote it as '3.10'",
         ),
-        ("instances=2.5", "line 1: instances=2.5 must be a whole number"),
+        ("instances=2.5", "line 1: instances=2.5 must be an integer"),
         ("container=Mesos(image=DockerImage(name='python:3.13'))", "container.image.tag is required"),
         ("sla_policy=CountSlaPolicy(duration_secs=600)", "sla_policy.count is required"),
         ("sla_policy=PercentageSlaPolicy(percentage=90)", "sla_policy.duration_secs is required"),
@@ -60,7 +60,9 @@ def test_number_of_a_json_job_that_loses_a_0_is_refused(config, job_file):
     made = job_file(job("container=Mesos(image=DockerImage(name='python', tag='TAG'))"))
     path = job_file.directory / "job.json"
     path.write_text(json.dumps(made["raw"], indent=1).replace('"TAG"', "3.10"))
-    with pytest.raises(job_file.error, match=r"line \d+: container.image.tag=3.10 is a number and becomes 3.1"):
+    with pytest.raises(
+        job_file.error, match=r"line \d+: container.image.tag=3.10 is a number and would be read as 3.1"
+    ):
         config.load(str(path), KEY, read_json=True)
 
 
@@ -76,29 +78,29 @@ def test_numbers_that_lose_nothing_are_taken(job_file):
     [
         (
             "Docker(image='python:3.13 ')",
-            "'python:3.13 ' is not the name of an image, such as shop/web:7: leave out the bla",
+            "'python:3.13 ' is not a valid image name (example: shop/web:7): remove the whitespace",
             True,
         ),
-        ("Docker(image='https://example.org/web:7')", "leave out https://", True),
+        ("Docker(image='https://example.org/web:7')", "remove the https:// prefix", True),
         (
             "Docker(image='python:3.13@sha256:%s' % (64 * 'a'))",
-            "leave out the tag or the digest, as in python@sha256:aa",
+            "specify either a tag or a digest, for example python@sha256:aa",
             False,
         ),
-        ("Mesos(image=DockerImage(name='Shop//web', tag='7'))", "'Shop//web:7' is not the name of an image", False),
+        ("Mesos(image=DockerImage(name='Shop//web', tag='7'))", "'Shop//web:7' is not a valid image name", False),
         (
             "Docker(image='a', parameters=[Parameter(name='volume', value='/a:/a:z')])",
-            "volume=/a:/a:z, which is not supported",
+            "unsupported parameter volume=/a:/a:z",
             False,
         ),
         (
             "Docker(image='a', parameters=[Parameter(name='volume', value='/a:/../b')])",
-            "a volume has the path '/../b'",
+            "invalid volume path '/../b'",
             False,
         ),
         (
             "Mesos(image=DockerImage(name='a', tag='b'), volumes=[Volume(container_path='data', host_path='/a', mode='RW')])",
-            "a volume has the path 'data', but a path must begin with / and not contain '..'",
+            "invalid volume path 'data': must be absolute and must not contain '..'",
             False,
         ),
     ],
@@ -151,6 +153,6 @@ def test_servers_of_zookeeper_may_be_listed_as_people_do(aurora, monkeypatch, tm
     (tmp_path / "clusters.json").write_text(json.dumps([entry]))
     monkeypatch.setenv("AURORA_CONFIG_ROOT", str(tmp_path))
     monkeypatch.setattr(clusters.zookeeper, "connect", connect)
-    with pytest.raises(aurora.client.Exit, match="ZooKeeper at zk1:2181,zk2:2181 does not answer"):
+    with pytest.raises(aurora.client.Exit, match="ZooKeeper at zk1:2181,zk2:2181 is not responding"):
         clusters.find_scheduler("example")
     assert asked == ["zk1:2181,zk2:2181"]

@@ -42,12 +42,15 @@ def test_preflight_knows_the_flags():
         ("-http_prt=1", "unknown flag -http_prt"),
         ("--http_port=1", "unknown flag --http_port"),
         ("http_port=1", "unknown flag http_port"),
-        ("-http_port", "-http_port needs a value"),
+        ("-http_port", "-http_port requires a value"),
         ("-http_port=eighty", "-http_port=eighty: must be an integer"),
-        ("-zk_session_timeout=15s", "-zk_session_timeout=15s: must be a number with ms, secs, mins, hrs or days"),
-        ("-zk_session_timeout=15 secs", "-zk_session_timeout=15 secs: must be a number with"),
+        (
+            "-zk_session_timeout=15s",
+            "-zk_session_timeout=15s: must be a number followed by ms, secs, mins, hrs or days",
+        ),
+        ("-zk_session_timeout=15 secs", "-zk_session_timeout=15 secs: must be a number followed by"),
         ("-hold_offers_forever=yes", "-hold_offers_forever=yes: must be true or false"),
-        ("-thermos_executor_ram=128", "-thermos_executor_ram=128: must be a number with KB, MB"),
+        ("-thermos_executor_ram=128", "-thermos_executor_ram=128: must be a number followed by KB, MB"),
         ("-thermos_executor_cpu=x", "-thermos_executor_cpu=x: must be a number"),
         ("-thermos_executor_cpu=nan", "-thermos_executor_cpu=nan: must be a number"),
         ("-thermos_executor_cpu=-1", "-thermos_executor_cpu=-1: must be a number"),
@@ -56,8 +59,8 @@ def test_preflight_knows_the_flags():
         ("-http_authentication_mechanism=NEGOTIATE", "must be one of NONE, BASIC"),
         ("-zk_in_proc=true", "is not supported by the embedded scheduler"),
         ("-mesos_role=web", "-mesos_role=web is not supported"),
-        ("-max_registration_delay=1.5mins", "-max_registration_delay=1.5mins: must be a number with"),
-        ("-cluster_name=again", "-cluster_name is given twice"),
+        ("-max_registration_delay=1.5mins", "-max_registration_delay=1.5mins: must be a number followed by"),
+        ("-cluster_name=again", "-cluster_name is specified more than once"),
     ],
 )
 def test_bad_flag_is_refused_with_its_reason(word, reason):
@@ -106,7 +109,7 @@ def test_executor_says_what_has_no_effect_and_refuses_the_unknown(installed):
     program = installed / "usr/share/aurora/bin/thermos_executor.pex"
     done = subprocess.run([program, "--no-create-user", "--nosetuids"], capture_output=True, text=True, check=False)
     assert done.returncode == 2
-    assert "--no-create-user has no effect in the embedded default" in done.stderr
+    assert "--no-create-user has no effect in the embedded implementation" in done.stderr
     assert "unrecognized arguments: --nosetuids" in done.stderr
 
 
@@ -169,17 +172,25 @@ def test_users_of_the_clients_have_kazoo():
     [
         (["--version"], 0, "0.22.0+embedded11"),
         (["version"], 0, "0.22.0+embedded11"),
-        (["job", "status", "nowhere/a/prod/b"], 6, "Unknown cluster nowhere; clusters.json has: example, kerberos"),
-        (["job", "kill", "example/a/prod"], 6, "is not a job key"),
+        (
+            ["job", "status", "nowhere/a/prod/b"],
+            6,
+            "Unknown cluster nowhere; clusters defined in clusters.json: example, kerberos",
+        ),
+        (["job", "kill", "example/a/prod"], 6, "Invalid job key"),
         (["job", "kill", "example/a/prod/b"], 6, "The instances list cannot be omitted"),
-        (["job", "kill", "example/a/prod/b/1-x"], 6, "is not a job key CLUSTER/ROLE/ENV/NAME[/0,2-5]"),
+        (
+            ["job", "kill", "example/a/prod/b/1-x"],
+            6,
+            "Invalid job key example/a/prod/b/1-x: expected CLUSTER/ROLE/ENV/NAME[/0,2-5]",
+        ),
         (["job", "create", "example/a/prod/b", "missing.aurora"], 3, "Error loading configuration: missing.aurora"),
         (
             ["job", "list", "kerberos/a"],
             3,
-            "with a name and password, not with Kerberos. Make the scheduler accept them (-http_auth",
+            "does not support Kerberos. Enable password authentication on the scheduler (-http_auth",
         ),
-        (["job", "list", "example/a"], 7, "No scheduler found: ZooKeeper at 127.0.0.1:1 does not answer"),
+        (["job", "list", "example/a"], 7, "No scheduler found: ZooKeeper at 127.0.0.1:1 is not responding"),
     ],
 )
 def test_client_exit_codes(installed, tmp_path, arguments, code, said):
@@ -215,7 +226,7 @@ def test_admin_refuses_what_is_no_number(installed):
 def test_admin_names_the_command_that_it_does_not_have(installed):
     program = installed / "usr/bin/aurora-admin"
     done = subprocess.run([program, "no_such", "example"], capture_output=True, text=True, check=False)
-    assert (done.returncode, done.stderr) == (5, "aurora-admin: there is no command no_such\n")
+    assert (done.returncode, done.stderr) == (5, "aurora-admin: unknown command no_such\n")
     assert (installed / "usr/bin/aurora_admin").resolve() == program.resolve()
 
 

@@ -90,11 +90,13 @@ def test_update_is_rolled_back_on_request_and_aborted(web):
     assert len(web.result("getJobUpdateDiff", request=request())["unchanged"]) == 1
     events = web.result("getJobUpdateDetails", key=key)["details"]["instanceEvents"]
     assert [event["action"] for event in events][-1] == "INSTANCE_ROLLED_BACK"
-    assert "ROLLED_BACK, which does not let it pause" in refusal(web.call("pauseJobUpdate", key=key))
+    assert "Cannot pause the update of www-data/prod/web: its status is ROLLED_BACK" in refusal(
+        web.call("pauseJobUpdate", key=key)
+    )
     key = web.result("startJobUpdate", request=request("echo bye"))["key"]
     stranger = {**key, "id": "another"}
-    assert "No update another of www-data/prod/web is known" in refusal(web.call("abortJobUpdate", key=stranger))
-    for said in ([], [{"message": "The update is ABORTED already."}]):  # to who asks again, as after a lost answer
+    assert "Update another not found for job www-data/prod/web" in refusal(web.call("abortJobUpdate", key=stranger))
+    for said in ([], [{"message": "The update is already ABORTED."}]):  # to who asks again, as after a lost answer
         assert web.call("abortJobUpdate", key=key)["details"] == said
     assert statuses(web, jobKey=WEB) == ["ABORTED"]
 
@@ -126,9 +128,9 @@ def test_chosen_instances_only(web):
         [str([{"first": 0, "last": 0}, {"first": 2, "last": 2}]), str(only)]
     )
     for first, last, reason in (
-        (7, 7, "does not have these instances"),
-        (2, 1, "not a range"),
-        (0, 2**31 - 1, "not a range"),
+        (7, 7, "These instances do not exist"),
+        (2, 1, "invalid range"),
+        (0, 2**31 - 1, "invalid range"),
     ):
         wrong = request("echo bye", updateOnlyTheseInstances=[{"first": first, "last": last}])
         assert reason in refusal(web.call("startJobUpdate", request=wrong))
@@ -150,9 +152,9 @@ def test_chosen_instance_that_the_job_has_no_longer_is_removed(web):
         ({"blockIfNoPulsesAfterMs": 60000}, "Not supported by the embedded scheduler: blockIfNoPulsesAfterMs"),
         ({"slaAware": True}, "slaAware"),
         ({"minWaitInInstanceRunningMs": -1}, "minWaitInInstanceRunningMs must not be negative"),
-        ({"updateStrategy": {"varBatchStrategy": {"groupSizes": [1, 0]}}}, "varBatchStrategy: the size of a group"),
-        ({"updateStrategy": {"varBatchStrategy": {"groupSizes": []}}}, "must be above 0"),
-        ({"updateStrategy": None, "updateGroupSize": 0}, "queueStrategy: the size of a group must be above 0"),
+        ({"updateStrategy": {"varBatchStrategy": {"groupSizes": [1, 0]}}}, "varBatchStrategy: the group size"),
+        ({"updateStrategy": {"varBatchStrategy": {"groupSizes": []}}}, "must be greater than 0"),
+        ({"updateStrategy": None, "updateGroupSize": 0}, "queueStrategy: the group size must be greater than 0"),
     ],
 )
 def test_settings_that_cannot_be_followed_are_refused_by_name(web, settings, reason):
@@ -185,7 +187,7 @@ def test_update_pauses_after_each_batch_but_the_last(web, strategy, batches):
 
 def test_update_says_what_has_no_effect(web):
     answer = web.call("startJobUpdate", request=request("echo bye", config={"priority": 5}))
-    assert answer["details"] == [{"message": "No effect in the embedded scheduler: priority"}]
+    assert answer["details"] == [{"message": "Ignored by the embedded scheduler: priority"}]
     assert "startJobUpdateResult" in answer["result"]
 
 

@@ -120,7 +120,7 @@ def test_update_of_some_instances(run, world):
 def test_update_makes_no_instance_beyond_the_job(run, world):
     ok(run("job", "create", "--wait-until=RUNNING", KEY, "jobs.aurora"))
     code, _out, err = run("update", "start", f"{KEY}/7", "jobs.aurora")
-    assert (code, "The job does not have these instances, and the update does not add them: [7]" in err) == (10, True)
+    assert (code, "These instances do not exist and would not be added by the update: [7]" in err) == (10, True)
 
 
 def test_update_brings_back_what_is_being_killed(run, world):
@@ -202,10 +202,10 @@ def test_update_is_kept_until_the_next_one_or_as_long_as_its_job(run, world):
 @pytest.mark.parametrize(
     ("settings", "reason"),
     [
-        ("batch_size=0", "batch_size must be above 0"),
-        ("max_per_shard_failures=-1", "max_per_shard_failures=-1 must not be below 0"),
-        ("max_total_failures=-1", "max_total_failures=-1 must not be below 0"),
-        ("max_total_failures=2", "max_total_failures must be below the number of instances"),
+        ("batch_size=0", "batch_size must be greater than 0"),
+        ("max_per_shard_failures=-1", "max_per_shard_failures=-1 must not be negative"),
+        ("max_total_failures=-1", "max_total_failures=-1 must not be negative"),
+        ("max_total_failures=2", "max_total_failures must be less than the number of instances"),
     ],
 )
 def test_update_that_could_not_fail_or_not_go_on_is_refused(run, tmp_path, settings, reason):

@@ -31,7 +31,9 @@ def listed(text: str) -> list[str]:
 def states_of(text: str | None) -> list[str]:
     states = listed(text or "")
     if unknown := {*states} - {*ACTIVE, *TERMINAL}:
-        raise Exit(BAD_PARAMETER, f"Unknown state {', '.join(unknown)}; there are {', '.join([*ACTIVE, *TERMINAL])}")
+        raise Exit(
+            BAD_PARAMETER, f"Unknown state {', '.join(unknown)}; valid states: {', '.join([*ACTIVE, *TERMINAL])}"
+        )
     return states
 
 
@@ -68,7 +70,7 @@ def reconcile(api: Api, given: Options) -> None:
     else:
         size = {"batchSize": given.batch_size} if given.batch_size else {}
         api.call("triggerExplicitTaskReconciliation", settings=size)
-    tell("The scheduler is comparing its tasks with the tasks in Mesos")
+    tell("Task reconciliation with Mesos has started")
 
 
 def show_config(given: Options) -> None:
@@ -91,12 +93,12 @@ CLUSTER: dict[str, Any] = {
     "cluster": NAME,
     "--bypass_leader_redirect --bypass-leader-redirect": {"action": "store_true"},
 }
-HOSTS = {"--hosts": {"metavar": "HOST,HOST"}, "--filename": {"help": "a file with one host on each line"}, **CLUSTER}
+HOSTS = {"--hosts": {"metavar": "HOST,HOST"}, "--filename": {"help": "file with one host per line"}, **CLUSTER}
 FILTERS: dict[str, Any] = {"role": {"nargs": "?", **NAME}, "job": {"nargs": "?", **NAME}}
 FILTERS |= {"--shards": {"metavar": "0,1", "type": numbers}, "--states": {"default": "RUNNING"}}
 FILTERS["--force"] = {
     "action": "store_true",
-    "help": "no effect; accepted because upstream's client requires it for large queries",
+    "help": "ignored; accepted for compatibility with the Apache Aurora client",
 }
 FORMAT = {"-l --listformat": {"dest": "format", "default": "%role%/%name%/%instanceId% %status%"}}
 TIME, SHARE = {"metavar": "1d3h45m", "type": uptime.duration}, {"metavar": "PERCENT", "type": uptime.percentage}

@@ -98,12 +98,12 @@ class Carrier:
             self.api.call("descheduleCronJob", job=key_of(step["key"]))
             self.mark(name, DONE, "descheduled")
             return
-        self.api.call("killTasks", job=key_of(step["key"]), message="in no job file")
-        self.mark(name, GOING, "ending")
+        self.api.call("killTasks", job=key_of(step["key"]), message="not defined in any job file")
+        self.mark(name, GOING, "killing tasks")
 
     def update(self, name: str, step: Plain) -> None:
         if "update" in step:  # somebody has begun it before
-            self.mark(name, GOING, "under way", update=step["update"])
+            self.mark(name, GOING, "in progress", update=step["update"])
             return
         ours = {"key": CLIENT_ID, "value": f"{self.given['id']} {name}"}
         response = self.api.request("startJobUpdate", request={**step["request"], "metadata": [ours]}, message="")
@@ -111,7 +111,7 @@ class Carrier:
         if "key" not in found and response.get("responseCode") == "OK":
             self.mark(name, DONE, words(response) or "unchanged")
         elif "key" in found and ours in (found.get("updateSummary") or {}).get("metadata", []):
-            self.mark(name, GOING, "begun", update=found["key"])
+            self.mark(name, GOING, "started", update=found["key"])
         else:
             self.mark(name, FAILED, refusal(response))
 
@@ -131,7 +131,7 @@ class Carrier:
             elif self.steps[name]["state"] == "remove":
                 left = [i for i, task in mine.items() if task["status"] in ACTIVE]
                 self.mark(
-                    name, GOING if left else DONE, f"{len(left)} tasks left" if left else "ended", 1 / (1 + len(left))
+                    name, GOING if left else DONE, f"{len(left)} tasks left" if left else "killed", 1 / (1 + len(left))
                 )
             else:
                 self.watch_new(name, mine)
@@ -146,20 +146,20 @@ class Carrier:
         if ids != at.get("ids"):
             at.update(ids=ids, steady=time.time())
         if not tasks or (ended and len(ended) + len(settled) == len(tasks)):
-            self.mark(name, FAILED, trouble(ended) or "someone else ended it")
+            self.mark(name, FAILED, trouble(ended) or "the job was killed by someone else")
         elif len(settled) == len(tasks):
             finished = all(task["status"] == "FINISHED" for task in tasks.values())
             if finished or time.time() - at["steady"] >= STEADY:
-                self.mark(name, DONE, "has ended" if finished else f"runs, {len(tasks)} of {len(tasks)}")
+                self.mark(name, DONE, "finished" if finished else f"running, {len(tasks)} of {len(tasks)}")
         else:
-            self.mark(name, GOING, f"{len(settled)} of {len(tasks)} tasks run", len(settled))
+            self.mark(name, GOING, f"{len(settled)} of {len(tasks)} tasks running", len(settled))
 
     def watch_update(self, name: str, tasks: dict[int, Plain]) -> None:
         key = self.progress[name]["update"]
         result = self.api.call("getJobUpdateDetails", key=key, query={"key": key})
         details = (result.get("detailsList") or [result.get("details")])[0]
         if not details:
-            self.mark(name, FAILED, f"the scheduler no longer knows the update {key['id']}")
+            self.mark(name, FAILED, f"update {key['id']} no longer exists on the scheduler")
             return
         status, events = details["update"]["summary"]["state"]["status"], details.get("instanceEvents") or []
         changed = {event["instanceId"] for event in events if event["action"] == "INSTANCE_UPDATED"}
@@ -173,7 +173,7 @@ class Carrier:
             said = f"{status.lower().replace('_', ' ')}, {len(changed)} of {len(tasks)} instances updated"
             self.mark(name, GOING, said, len(events) + len(details["updateEvents"]))
             if status in PAUSED:
-                self.mark(name, FAILED, f"the update is paused. Continue it with `aurora update resume` ({said})")
+                self.mark(name, FAILED, f"the update is paused ({said}): resume it with `aurora update resume`")
 
     def expire(self, name: str, tasks: dict[int, Plain]) -> None:
         """Give up a step in which nothing has moved for too long. What it has begun goes on in the cluster."""
@@ -199,7 +199,7 @@ class Carrier:
         self.watch()
         if self.named(FAILED) and not self.given["keep_going"]:
             for name in self.named(WAITING):
-                self.mark(name, LEFT_OUT, "another job failed before it")
+                self.mark(name, LEFT_OUT, "an earlier job failed")
         left = self.named(WAITING) + self.named(GOING)
         if not left:
             return False

@@ -16,7 +16,7 @@ FIND, RETURN, ANSWER = 30, 600, 120
 LONGEST_PAUSE = 5  # seconds between two attempts
 # What does no harm when it is done twice. startJobUpdate carries an id by which it knows itself again.
 REPEATABLE = ("get", "list", "maintenanceStatus", "populate", "queryRecovery", "restartShards", "startJobUpdate")
-LOCKED = "The job is locked by an active update: run 'aurora update abort', or wait for the update to end"
+LOCKED = "The job is locked by an active update: run 'aurora update abort', or wait for the update to finish"
 
 
 class Unreached(ConnectionRefusedError):
@@ -60,7 +60,7 @@ class Api:
                 tell(said)
             return response
         more = [LOCKED] if response.get("responseCode") == "JOB_UPDATING_ERROR" else []
-        reason = words(response) or f"it answers {response.get('responseCode')}"
+        reason = words(response) or f"request failed with {response.get('responseCode')}"
         raise Exit(refused, "\n".join([f"Scheduler {self.url}: {reason}", *more]))
 
     def request(self, name: str, **arguments: Any) -> dict[str, Any]:
@@ -79,7 +79,9 @@ class Api:
             except (OSError, http.client.HTTPException) as error:
                 reason = str(error) if isinstance(error, ConnectionRefusedError) else f"Scheduler {self.url}: {error}"
                 if not isinstance(error, ConnectionRefusedError) and not name.startswith(REPEATABLE):
-                    text = f"Scheduler {self.url} closed the connection, and may or may not have done {name}: {error}"
+                    text = (
+                        f"Scheduler {self.url} closed the connection; {name} may or may not have taken effect: {error}"
+                    )
                     raise Exit(NETWORK, text) from None
             except Exit as error:  # nobody leads, or ZooKeeper is away: for a while, where there was a leader before
                 if error.code != NETWORK or not (self.answered or attempts):
@@ -98,12 +100,12 @@ class Api:
         name = response.get("serverInfo", {}).get("clusterName")
         if name and name != self.cluster:
             tell(
-                f"Scheduler {self.url} belongs to cluster {name}, not {self.cluster}. Check that you use the right scheduler"
+                f"Scheduler {self.url} belongs to cluster {name}, not {self.cluster}. Check that you are using the right scheduler"
             )
         elif known := homes(self.cluster, self.leader(), self.address):
             tell(
-                f"Scheduler {self.url} answers from {self.address}, but its address in clusters.json is {known}. It may "
-                f"belong to another cluster called {self.cluster}. Check the hosts file of this computer"
+                f"Scheduler {self.url} responded from {self.address}, but its address in clusters.json is {known}. It may "
+                f"belong to a different cluster that is also named {self.cluster}. Check the local hosts file"
             )
 
     def send(self, name: str, body: bytes, redirects: int = 5) -> dict[str, Any]:
@@ -120,9 +122,9 @@ class Api:
                     health = connection.getresponse()
                     health.read()
                     if health.status != 200:
-                        raise Unreached(f"/health is {health.status}")
+                        raise Unreached(f"/health returned HTTP {health.status}")
             except (OSError, http.client.HTTPException) as error:
-                raise Unreached(f"Scheduler {url} does not answer: {error}") from None
+                raise Unreached(f"Scheduler {url} is not responding: {error}") from None
             if connection.sock:  # the server may have closed it, to be opened anew
                 connection.sock.settimeout(ANSWER)
             connection.timeout = ANSWER
@@ -133,7 +135,7 @@ class Api:
             connection.close()
         if answer.status == 307:
             if not redirects:
-                raise Unreached(f"{url} redirects endlessly")
+                raise Unreached(f"Too many redirects from {url}")
             self.url = urllib.parse.urljoin(f"{url}/api", answer.headers["Location"]).removesuffix("/api")
             return self.send(name, body, redirects - 1)
         return self.read(name, answer.status, data, "Authorization" in headers)
@@ -157,23 +159,23 @@ class Api:
         text = data[:300].decode(errors="replace").strip()
         if status in (401, 403):
             where = urllib.parse.urlsplit(str(self.url)).hostname
-            wanted = f"requires a login: add 'machine {where} login NAME password PASSWORD' to ~/.netrc"
-            refused = f"refuses the login for {where} in ~/.netrc"
+            wanted = f"requires authentication: add 'machine {where} login NAME password PASSWORD' to ~/.netrc"
+            refused = f"rejected the credentials for {where} in ~/.netrc"
             raise Exit(AUTH, f"Scheduler {self.url} {refused if login else wanted}")
         if status == 404:
             raise Exit(
-                API_ERROR, f"Scheduler {self.url} is older than this client: it has no /api. Upgrade the scheduler"
+                API_ERROR, f"Scheduler {self.url} is too old for this client (no /api endpoint). Upgrade the scheduler"
             )
         if status == 503:
-            raise Unreached(f"Scheduler {self.url}: {text if len(text) < 100 else 'it is not ready'}")
+            raise Unreached(f"Scheduler {self.url}: {text if len(text) < 100 else 'not ready'}")
         if status >= 500:
-            raise ConnectionResetError(f"it answers {status}")
+            raise ConnectionResetError(f"request failed with HTTP {status}")
         try:
             message = wire.unpack(data)
         except wire.Malformed:
             message = None
         if status != 200 or message is None or message.kind == wire.CALL:
-            raise Exit(API_ERROR, f"{self.url} is not an Aurora scheduler: it answers {status} {text[:60]!r}")
+            raise Exit(API_ERROR, f"{self.url} is not an Aurora scheduler: it returned HTTP {status} {text[:60]!r}")
         if message.kind == wire.ERROR:
             raise Exit(API_ERROR, f"Scheduler {self.url} does not support {name}: {message.values.get('message')}")
         return message.values.get("success", {})

@@ -31,22 +31,25 @@ def clusters() -> dict[str, dict[str, Any]]:
             entries = entries.values() if isinstance(entries, dict) else entries
             known.update({entry["name"].strip(): entry for entry in entries if entry.get("name")})
         except (OSError, ValueError, TypeError, AttributeError) as error:
-            raise Exit(BAD_CONFIG, f"{path} is not a list of clusters: {error}") from None
+            raise Exit(BAD_CONFIG, f"{path} is not a valid cluster list: {error}") from None
     return known
 
 
 def entry_of(name: str) -> dict[str, Any]:
     if entry := (known := clusters()).get(name):
         return entry
-    raise Exit(BAD_PARAMETER, f"Unknown cluster {name}; clusters.json has: {', '.join(sorted(known)) or 'none'}")
+    raise Exit(
+        BAD_PARAMETER,
+        f"Unknown cluster {name}; clusters defined in clusters.json: {', '.join(sorted(known)) or 'none'}",
+    )
 
 
 def find_scheduler(name: str) -> str:
     """The URL of a cluster's leading scheduler. ConnectionRefusedError means that one is being elected."""
     entry = entry_of(name)
     if entry.get("auth_mechanism") == "KERBEROS":  # others, as upstream, mean what ~/.netrc has
-        text = "This client logs in with a name and password, not with Kerberos. Make the scheduler accept them"
-        how = "(-http_authentication_mechanism=BASIC), add yours to ~/.netrc, and remove auth_mechanism"
+        text = "This client does not support Kerberos. Enable password authentication on the scheduler"
+        how = "(-http_authentication_mechanism=BASIC), add your credentials to ~/.netrc, and remove auth_mechanism"
         raise Exit(BAD_CONFIG, f"Cluster {name} has auth_mechanism KERBEROS in clusters.json. {text} {how}")
     given = map(entry.get, ("scheduler_uri", "zk", "scheduler_zk_path"))
     uri, servers, path = (text.strip() if isinstance(text, str) else "" for text in given)
@@ -56,7 +59,9 @@ def find_scheduler(name: str) -> str:
     port = str(entry.get("zk_port", 2181)).removesuffix(".0")  # as some programs write numbers
     hosts = ",".join(host if ":" in host else f"{host}:{port}" for host in listed)
     if not listed or not path:
-        text = "needs zk as HOST,HOST and scheduler_zk_path, or scheduler_uri as http://HOST:PORT, in clusters.json"
+        text = (
+            "in clusters.json must set either zk (HOST,HOST) and scheduler_zk_path, or scheduler_uri (http://HOST:PORT)"
+        )
         raise Exit(BAD_CONFIG, f"Cluster {name} {text}")
     logging.getLogger("kazoo").setLevel(logging.CRITICAL)
     try:
@@ -64,12 +69,10 @@ def find_scheduler(name: str) -> str:
         leader, waiting = zookeeper.leader(zk, path), zk.exists(path) and zk.get_children(path)
         zk.stop()
     except (KazooTimeoutError, KazooException, ValueError):
-        raise Exit(NETWORK, f"No scheduler found: ZooKeeper at {hosts} does not answer") from None
+        raise Exit(NETWORK, f"No scheduler found: ZooKeeper at {hosts} is not responding") from None
     if leader:
         return leader
-    text = (
-        f"No scheduler found: no scheduler leads at {path} in ZooKeeper {hosts}, or its -serverset_path is another path"
-    )
+    text = f"No scheduler found: no leader is registered at {path} in ZooKeeper {hosts}, or the scheduler uses a different -serverset_path"
     raise ConnectionRefusedError(text) if waiting else Exit(NETWORK, text)
 
 
@@ -102,13 +105,15 @@ def login(host: str | None) -> tuple[str, str] | None:
             text, odd = path.read_text("latin-1"), f": {error}"
         found = Logins(text.replace("\xa0", " "), path).authenticators(host or "")  # as web pages have blanks
         if odd and found and not f"{found[0]}{found[2]}".isascii():
-            raise Exit(BAD_CONFIG, f"{path} cannot be read{odd}")
+            raise Exit(BAD_CONFIG, f"Cannot read {path}{odd}")
         return (found[0], found[2] or "") if found else None
     except (netrc.NetrcParseError, OSError) as error:  # whose text may show a password
         if text and not {host, "default"} & {*text.split()}:
             return None
-        where = f"{path}, line {error.lineno}," if isinstance(error, netrc.NetrcParseError) else str(path)
-        raise Exit(BAD_CONFIG, f"{where} cannot be read") from None
+        where = (
+            f"{path}: syntax error on line {error.lineno}" if isinstance(error, netrc.NetrcParseError) else str(path)
+        )
+        raise Exit(BAD_CONFIG, f"Cannot read {where}") from None
 
 
 def connect(url: str) -> tuple[http.client.HTTPConnection, dict[str, str]]:
@@ -118,5 +123,5 @@ def connect(url: str) -> tuple[http.client.HTTPConnection, dict[str, str]]:
     try:
         context = ssl.create_default_context(cafile=authority) if where.scheme == "https" else None
     except (OSError, ValueError):
-        raise Exit(BAD_CONFIG, f"{authority}, which is set as REQUESTS_CA_BUNDLE, cannot be read") from None
+        raise Exit(BAD_CONFIG, f"Cannot read the CA bundle {authority} (REQUESTS_CA_BUNDLE)") from None
     return mesos.connect(where.netloc, context, timeout=5), {"Authorization": mesos.basic(*found)} if found else {}

@@ -42,7 +42,7 @@ def parse(text: str, instances: bool = True) -> tuple[str, dict[str, str], list[
     )
     ranges = [[int(n) for n in part.split("-")] for part in found[5].split(",")] if found and found[5] else []
     if not found or (ranges and not instances) or any(ends[0] > ends[-1] for ends in ranges):
-        raise Exit(BAD_PARAMETER, f"{text} is not a job key CLUSTER/ROLE/ENV/NAME{'[/0,2-5]' * instances}")
+        raise Exit(BAD_PARAMETER, f"Invalid job key {text}: expected CLUSTER/ROLE/ENV/NAME{'[/0,2-5]' * instances}")
     numbers = [number for ends in ranges for number in range(ends[0], ends[-1] + 1)]
     return found[1], dict(zip(KEY, found.groups()[1:4], strict=True)), sorted({*numbers}) or None
 
@@ -68,7 +68,7 @@ class Command:
             options.key = options.key.strip()
             self.cluster, *self.parts = map(str.strip, options.key.split("/"))
             if len(self.parts) > 3:
-                raise Exit(BAD_PARAMETER, f"{options.key} is not CLUSTER[/ROLE[/ENV[/NAME]]]")
+                raise Exit(BAD_PARAMETER, f"Invalid job key {options.key}: expected CLUSTER[/ROLE[/ENV[/NAME]]]")
         elif "key" in vars(options):
             self.cluster, self.job, self.instances = parse(options.key, "INSTANCES" in options.arguments)
             self.name = "/".join([self.cluster, *self.job.values()])
@@ -150,7 +150,7 @@ class Command:
         if not (active := self.active()):
             raise Exit(BAD_PARAMETER, f"No tasks to {verb} found for job {self.name}")
         if strict and (strangers := {*(self.instances or ())} - {*active}):
-            raise Exit(BAD_PARAMETER, f"{self.name} has no active instances {sorted(strangers)}")
+            raise Exit(BAD_PARAMETER, f"Instances {sorted(strangers)} of {self.name} are not active")
         return sorted(active if self.instances is None else {*self.instances} & {*active})
 
     def matching(self, api: Api) -> list[dict[str, str]]:
@@ -201,6 +201,6 @@ class Command:
             if done(tasks):
                 return
             if time.monotonic() > end:
-                raise Exit(TIMEOUT, f"{what}: not within {limit} s")
+                raise Exit(TIMEOUT, f"{what} (timed out after {limit} s)")
             time.sleep(turn)
             turn = pause or min(LONGEST_PAUSE, turn * 1.2)

@@ -69,7 +69,7 @@ def positive(text: str) -> int:
 def binding(text: str) -> tuple[str, str]:
     name, equals, value = text.partition("=")
     if not (name.strip() and equals):
-        raise argparse.ArgumentTypeError(f"{text} is not NAME=VALUE")
+        raise argparse.ArgumentTypeError(f"expected NAME=VALUE, got {text}")
     return name.strip(), value
 
 

@@ -66,7 +66,9 @@ def changed(old: list[str], new: list[str]) -> str:
 def cron(key: str, wanted: Wanted, seen: Seen) -> Row:
     if key not in seen.crons:
         if key in seen.active:
-            return Row(key, "cron", REFUSED, "it runs without a schedule: end it with `aurora job killall` first")
+            return Row(
+                key, "cron", REFUSED, "already running as a non-cron job: kill it with `aurora job killall` first"
+            )
         return Row(key, "cron", CREATE)
     old, new = seen.crons[key], wanted.description
     about = [{name: job.get(name) for name in OF_CRONS} | {"cronCollisionPolicy": policy(job)} for job in (old, new)]
@@ -74,7 +76,7 @@ def cron(key: str, wanted: Wanted, seen: Seen) -> Row:
         return Row(key, "cron", SAME)
     before, after = (json.dumps(job, indent=2).splitlines() for job in about)
     change = changed([*before, *lines(old["taskConfig"])], [*after, *lines(wanted.config)])
-    return Row(key, "cron", UPDATE, "its next run has the new settings", change)
+    return Row(key, "cron", UPDATE, "the new settings will apply from the next run", change)
 
 
 def policy(cron_job: Config) -> str:
@@ -85,23 +87,23 @@ def job(key: str, wanted: Wanted, seen: Seen) -> Row:
     """Return the row of a service, or of a job that ends."""
     kind, count = kind_of(wanted.description), wanted.description["instanceCount"]
     if key in seen.crons:
-        return Row(key, kind, REFUSED, "it is a cron job there: end that with `aurora cron deschedule` first")
+        return Row(key, kind, REFUSED, "already scheduled as a cron job: remove it with `aurora cron deschedule` first")
     new, running = frozen(wanted.config), seen.active.get(key, {})
     outdated = {i: config for i, config in running.items() if i < count and frozen(config) != new}
     if update := seen.updates.get(key):  # without a configuration where it only ends instances
         if frozen(update["config"]) == new if update["config"] else not outdated:
-            return Row(key, kind, UPDATE, f"this update is under way, started by {update['user']}")
-        other = f"{update['user']} is updating it to something else"
-        return Row(key, kind, REFUSED, f"{other}: wait for the end, or use `aurora update abort`")
+            return Row(key, kind, UPDATE, f"update already in progress, started by {update['user']}")
+        other = f"a different update, started by {update['user']}, is in progress"
+        return Row(key, kind, REFUSED, f"{other}: wait for it to finish, or run `aurora update abort`")
     if not running:
         ended = seen.ended.get(key, {})
         if kind == "job" and ended and all(frozen(config) == new for config in ended.values()):
-            return Row(key, kind, SAME, "it has failed" if key in seen.failed else "it has ended")
-        return Row(key, kind, CREATE, "it has ended, with other settings" if ended else "")
+            return Row(key, kind, SAME, "already ran and failed" if key in seen.failed else "already finished")
+        return Row(key, kind, CREATE, "previously ran with different settings" if ended else "")
     more, less = {*range(count)} - {*running}, {i for i in running if i >= count}
     if kind == "job":
         if outdated:
-            why = "it runs with other settings, and Aurora updates only services: wait for its end, or end it"
+            why = "running with different settings, and Aurora can only update services: wait for the job to finish, or kill it"
             return Row(key, kind, REFUSED, why, differences(outdated, wanted.config))
         return Row(key, kind, SAME)
     if not (outdated or more or less):
@@ -134,7 +136,7 @@ def plan(wanted: dict[str, Wanted], seen: Seen, only: list[str], remove: list[st
             if kind == "job" and any(config.get("isService") for config in seen.active[key].values()):
                 kind = "service"
             ends = within(key, remove)
-            rows.append(Row(key, kind, REMOVE if ends else LEFT, "in no file"))
+            rows.append(Row(key, kind, REMOVE if ends else LEFT, "not in any job file"))
     return rows
 
 

@@ -93,7 +93,7 @@ def told(path: str) -> Iterator[None]:
             at = [(cause.filename or path, cause.lineno)] if cause.lineno else at
             what = cause.msg if isinstance(cause, python2.Ambiguous) else f"SyntaxError: {cause.msg}"
         if getattr(cause, "name", None) == "Packer":
-            what += " (it belongs to Twitter's own tools, not to Aurora)"
+            what += " (Packer is a Twitter-internal tool, not part of Aurora)"
         what += python2.remedy(f"{what}: {getattr(cause, 'text', '')}")
         file, line = at[-1] if at else (path, None)
         included = f", included by {path}" if file != path else ""
@@ -108,7 +108,7 @@ def listed(path: str, read_json: bool) -> tuple[list[Any], list[Any]]:
         return [schema.typed("Job", job) for job in made], []
     environment = File(path).environment
     if (jobs := environment.get("jobs")) is None:
-        raise ConfigError("no list `jobs`")
+        raise ConfigError("the file does not define a `jobs` list")
     return [*jobs], [*environment.get("hooks", [])]
 
 
@@ -150,9 +150,9 @@ def load(path: str, key: str, bindings: Any = (), read_json: bool = False) -> Jo
             shown = [
                 repr(name) if re.search(r"\s", name.replace("(no ", "")) else name for name, _job in known
             ]  # so that blanks are seen
-            raise ConfigError(f"no job {key}; it has: {', '.join(shown) or 'none'}")
+            raise ConfigError(f"job {key} not found; jobs in this file: {', '.join(shown) or 'none'}")
         if len(found) > 1:
-            raise ConfigError(f"{len(found)} jobs are called {key}")
+            raise ConfigError(f"job {key} is defined {len(found)} times")
         return whole(path, found[0], hooks)
 
 
@@ -167,9 +167,9 @@ def whole(path: str, job: Any, hooks: list[Any]) -> Job:
         raise ConfigError(said + python2.remedy(f"{type(error).__name__}: {error}")) from None
     text = job.json_dumps()
     if strangers := sorted({ref.address() for ref in unbound if not ON_THE_AGENT.fullmatch(ref.address())}):
-        raise ConfigError(f"not bound: {', '.join(strangers)} (--bind NAME=VALUE)")
+        raise ConfigError(f"unbound variables: {', '.join(strangers)} (use --bind NAME=VALUE)")
     if view := VIEW.search(text):
-        raise ConfigError(f"a text contains {view[0]!r}: convert the value with list(…) first")
+        raise ConfigError(f"a string contains {view[0]!r}: convert the value with list(…) first")
     if not (checked := job.check()).ok():
         raise ConfigError(checked.message())
     data = json.loads(text)
@@ -202,12 +202,12 @@ def check_processes(task: dict[str, Any]) -> None:
     known = {process["name"] for process in task["processes"]}
     for name in known:
         if not re.fullmatch(r"[^./][^/]*", name):
-            raise ConfigError(f"bad name {name!r} of a process: it must not contain '/' or begin with '.'")
+            raise ConfigError(f"invalid process name {name!r}: must not contain '/' or start with '.'")
     if not known:
-        raise ConfigError("a task needs processes")
+        raise ConfigError("a task must have at least one process")
     before: graphlib.TopologicalSorter[str] = graphlib.TopologicalSorter()
     for line in (constraint["order"] for constraint in task["constraints"]):
         for first, second in zip(line, line[1:], strict=False):
             before.add(second, first)
     if strangers := set(before.static_order()) - known:  # static_order raises CycleError
-        raise ConfigError(f"order names an unknown process: {', '.join(strangers)}")
+        raise ConfigError(f"order refers to an unknown process: {', '.join(strangers)}")

@@ -18,7 +18,7 @@ SLA = {"count": "countSlaPolicy", "percentage": "percentageSlaPolicy", "coordina
 def key_of(job: dict[str, Any]) -> dict[str, str]:
     for part in ("role", "environment", "name"):
         if not re.fullmatch(r"[\w.-]+", job[part], re.ASCII):
-            raise JobError(f"bad {part} {job[part]!r}: only letters, digits, '_', '-' and '.' are allowed")
+            raise JobError(f"invalid {part} {job[part]!r}: only letters, digits, '_', '-' and '.' are allowed")
     return {part: job[part] for part in ("role", "environment", "name")}
 
 
@@ -32,19 +32,19 @@ def constraint(name: str, given: str) -> dict[str, Any]:
         return {"name": name, "constraint": {"limit": {"limit": int(limit[1])}}}
     values = {value for value in text.removeprefix("!").split(",") if value}
     if (number := re.fullmatch(r"!?limit[:=]?(\d+)", text, re.IGNORECASE)) and int(number[1]):
-        raise JobError(f"constraint {name}={given!r}: write limit:{number[1]}")
+        raise JobError(f"constraint {name}={given!r}: did you mean limit:{number[1]}?")
     if not values or text.startswith("limit:"):
-        raise JobError(f"constraint {name}={given!r}: must be VALUE,VALUE or !VALUE or limit:NUMBER")
+        raise JobError(f"constraint {name}={given!r}: expected 'VALUE,VALUE', '!VALUE' or 'limit:NUMBER'")
     return {"name": name, "constraint": {"value": {"negated": text.startswith("!"), "values": sorted(values)}}}
 
 
 def resources(wanted: dict[str, Any], ports: list[str]) -> list[dict[str, Any]]:
     if not wanted["cpu"] > 0:
-        raise JobError(f"cpu={wanted['cpu']:g}: it must be above 0, such as cpu=0.5")
+        raise JobError(f"cpu={wanted['cpu']:g}: must be greater than 0, for example cpu=0.5")
     for kind in ("ram", "disk"):
         if wanted[kind] < MB:
             raise JobError(
-                f"{kind}={wanted[kind]} is less than 1 MB, because the unit is bytes: write {wanted[kind]}*MB"
+                f"{kind}={wanted[kind]} is less than 1 MB (the unit is bytes): did you mean {wanted[kind]}*MB?"
             )
     amounts = [{"numCpus": float(wanted["cpu"])}, {"ramMb": wanted["ram"] // MB}, {"diskMb": wanted["disk"] // MB}]
     amounts += [{"namedPort": port} for port in ports]
@@ -112,7 +112,7 @@ def settings(job: dict[str, Any], instances: list[int] | None = None) -> dict[st
     size, strategy, whole = given["batch_size"], given.get("update_strategy"), given["wait_for_batch_completion"]
     if strategy and (whole or size > 1):
         raise JobError(
-            "update_config: update_strategy has its own batch size and way to wait: remove batch_size and wait_for_batch_completion"
+            "update_config: batch_size and wait_for_batch_completion cannot be combined with update_strategy: remove them"
         )
     if strategy is None:
         strategy = {"batch_size": size, **({"autopause_after_batch": False} if whole else {})}
@@ -125,7 +125,7 @@ def settings(job: dict[str, Any], instances: list[int] | None = None) -> dict[st
             pause = strategy["autopause_after_batch"]
             made, whole = {"batchStrategy": {**made["queueStrategy"], "autopauseAfterBatch": pause}}, True
     if not sizes or min(sizes) < 1:
-        raise JobError("update_config: batch_size must be above 0")
+        raise JobError("update_config: batch_size must be greater than 0")
     pulse = given.get("pulse_interval_secs")
     if pulse is not None and pulse < SHORTEST_PULSE:
         raise JobError(f"update_config: pulse_interval_secs must be at least {SHORTEST_PULSE}")
@@ -148,25 +148,27 @@ def check_update(job: dict[str, Any]) -> None:
     size, update = job["instances"], job["update_config"]
     for name in ("watch_secs", "max_per_shard_failures", "max_total_failures"):
         if update[name] < 0:
-            raise JobError(f"update_config: {name}={update[name]} must not be below 0")
+            raise JobError(f"update_config: {name}={update[name]} must not be negative")
     if update["max_total_failures"] >= size:
-        raise JobError(f"update_config: max_total_failures must be below the number of instances, which is {size}")
+        raise JobError(f"update_config: max_total_failures must be less than the number of instances ({size})")
     least = int(size * 0.02) if "dedicated" in job.get("constraints", {}) else 0
     if update["max_total_failures"] < least:
-        raise JobError(f"update_config: max_total_failures of a dedicated job of {size} must be {least} or more")
+        raise JobError(
+            f"update_config: max_total_failures must be at least {least} for a dedicated job with {size} instances"
+        )
 
 
 def check(job: dict[str, Any]) -> None:
     """Raise JobError for what makes no sense in any job."""
     if job["instances"] < 1:
-        raise JobError(f"instances={job['instances']}: a job needs at least one")
+        raise JobError(f"instances={job['instances']}: a job must have at least one instance")
     health = job["health_check_config"]
     for name in ("max_consecutive_failures", "min_consecutive_successes", "initial_interval_secs", "interval_secs"):
         if health[name] < 0:
-            raise JobError(f"health_check_config: {name}={health[name]} must not be below 0")
+            raise JobError(f"health_check_config: {name}={health[name]} must not be negative")
     if job["cron_collision_policy"].upper() not in ("KILL_EXISTING", "CANCEL_NEW", "RUN_OVERLAP"):
         raise JobError(
-            f"cron_collision_policy={job['cron_collision_policy']!r}: KILL_EXISTING, CANCEL_NEW or RUN_OVERLAP"
+            f"cron_collision_policy={job['cron_collision_policy']!r}: expected KILL_EXISTING, CANCEL_NEW or RUN_OVERLAP"
         )
 
 
@@ -176,6 +178,6 @@ def notes(job: dict[str, Any]) -> list[str]:
     nested = {name for process in job["task"]["processes"] for name in PORT_BY_INSTANCE.findall(process["cmdline"])}
     found = [f"No port is reserved for thermos.ports[{name}]: its name depends on the instance" for name in nested]
     if fixed and "dedicated" not in job.get("constraints", {}):
-        what = "has a fixed port. Other jobs can take it, unless this job has a constraint 'dedicated'"
+        what = "uses a static port. Other jobs may take the port unless this job has a 'dedicated' constraint"
         found.append(f"portmap: {', '.join(fixed)} {what}")
     return sorted(found)

@@ -27,5 +27,5 @@ def wait(what: str, done: Callable[[], object], limit: float | None, pause: floa
     end = time.monotonic() + (limit or float("inf"))
     while not done():
         if time.monotonic() > end:
-            raise Exit(TIMEOUT, f"{what}: not within {limit} s")
+            raise Exit(TIMEOUT, f"{what} (timed out after {limit} s)")
         time.sleep(pause)

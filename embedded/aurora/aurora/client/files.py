@@ -59,7 +59,7 @@ class Files:
         finally:
             signal.alarm(0)
         for role, amounts in limits:
-            self.keep(self.quotas, role, {"file": path, "amounts": amounts}, "amounts", f"the quota of {role}")
+            self.keep(self.quotas, role, {"file": path, "amounts": amounts}, "amounts", f"the quota for {role}")
         for name, job in found:
             self.take(path, name, job, [*(hooks or [])])
 
@@ -86,7 +86,7 @@ class Files:
             return
         notes = describe.notes(made.data)
         if made.hooks:
-            notes.append("its hooks do not run here, only with the commands `aurora job` and `aurora update`")
+            notes.append("hooks are skipped; they only run with the `aurora job` and `aurora update` commands")
         plain = {"file": path, "data": made.data, "ports": made.ports, "notes": notes}
         self.keep(self.jobs, key, plain, "data", name)
 
@@ -94,22 +94,22 @@ class Files:
         """Files that include another one have its jobs too, so the same may come twice, but nothing else by the same name."""
         old = kept.setdefault(key, new)
         if old[what] != new[what]:
-            where = "twice in it" if old["file"] == new["file"] else f"in {old['file']} too"
-            self.errors.append(f"{new['file']}: {name} is {where}, with other settings")
+            where = "defined twice" if old["file"] == new["file"] else f"also defined in {old['file']}"
+            self.errors.append(f"{new['file']}: {name} is {where} with different settings")
 
     def limits(self, quotas: Any) -> Iterator[tuple[str, dict[str, float]]]:
         """Each role and its quota. A file has quotas = {"www-data": Resources(cpu=4, ram=2*GB, disk=10*GB)}."""
         if not isinstance(quotas, dict):
-            raise config.ConfigError('quotas is not {"ROLE": Resources(cpu=…, ram=…, disk=…)}')
+            raise config.ConfigError('quotas must have the form {"ROLE": Resources(cpu=…, ram=…, disk=…)}')
         for name, resources in quotas.items():
             cluster, _slash, role = str(name).rpartition("/")
             if cluster not in ("", self.cluster) or (self.only and not within(role, self.only)):
                 continue
             if not isinstance(resources, config.schema.Resources) or not resources.check().ok():
-                raise config.ConfigError(f"quotas: {name} needs Resources(cpu=…, ram=…, disk=…)")
+                raise config.ConfigError(f"quotas: the value for {name} must be Resources(cpu=…, ram=…, disk=…)")
             given = json.loads(resources.json_dumps())
             if given.get("gpu"):
-                raise config.ConfigError(f"quotas: {name} has gpu, but Aurora has no quota for it")
+                raise config.ConfigError(f"quotas: {name} sets gpu, but Aurora does not support GPU quotas")
             whole_mb = {"ramMb": given["ram"] // MB, "diskMb": given["disk"] // MB}
             yield role, {"numCpus": float(given["cpu"]), **whole_mb}
 
@@ -121,15 +121,15 @@ class Files:
         """What was read, as plain data."""
         alone = [error for path, error in self.unreadable.items() if not self.is_part(path)]
         if self.others and not self.ours:  # else all jobs of the cluster would be in no file
-            alone.append(f"no job is for the cluster {self.cluster}, only for {', '.join(sorted(self.others))}")
+            alone.append(f"no jobs are defined for cluster {self.cluster}, only for {', '.join(sorted(self.others))}")
         idle = [path for path in self.without_jobs if os.path.normpath(path) not in self.included]
-        notes = [f"{path} has no list `jobs`, and no other file includes it" for path in idle]
+        notes = [f"{path} does not define a `jobs` list and is not included by any other file" for path in idle]
         found = {"jobs": self.jobs, "quotas": self.quotas, "errors": [*alone, *self.errors]}
         return {**found, "notes": notes, "others": self.others}
 
 
 def late(*_signal: Any) -> None:
-    raise TimeoutError(f"reading it takes more than {PATIENCE} s")
+    raise TimeoutError(f"timed out after {PATIENCE} s while reading the file")
 
 
 def included(start: str, path: str) -> str:

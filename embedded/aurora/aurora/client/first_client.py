@@ -80,7 +80,8 @@ def today(given: list[str]) -> list[str]:
     first, more = given[0], given[1:]
     if first == "list_jobs" and {"-c", "--show-cron"} & {*more}:
         raise Exit(
-            BAD_COMMAND, "aurora list_jobs --show-cron: type `aurora cron show CLUSTER/ROLE/ENV/NAME` for each job"
+            BAD_COMMAND,
+            "aurora list_jobs --show-cron is not supported: run `aurora cron show CLUSTER/ROLE/ENV/NAME` for each job",
         )
     words, about, options = taken_apart(more, first in REST)
     if words and (cluster := about.get("--cluster")) and first in BY_ROLE and "/" not in words[0]:
@@ -98,5 +99,5 @@ def today(given: list[str]) -> list[str]:
     if first == "update":
         options.append("--wait")  # as it did
     made = [*COMMANDS[first].split(), *words, *options]
-    tell(f"aurora {first} is a command of Aurora's first client. Use instead: aurora {shlex.join(made)}")
+    tell(f"aurora {first} is a legacy command. The current equivalent is: aurora {shlex.join(made)}")
     return made

@@ -24,9 +24,13 @@ def modes(api: Api, call: str, hosts: list[str]) -> dict[str, str]:
 def meant(api: Api, given: Options) -> list[str]:
     """The hosts of the command line. One that no agent has ever offered is refused before anything is changed."""
     hosts = names(given.hosts, given.filename)
-    unknown = {*hosts} - {*modes(api, "maintenanceStatus", hosts)} if hosts else {"(none given)"}
-    if unknown:
-        raise Exit(BAD_PARAMETER, f"No agent has offered resources as host {', '.join(sorted(unknown))}")
+    if not hosts:
+        raise Exit(BAD_PARAMETER, "No hosts specified")
+    if unknown := {*hosts} - {*modes(api, "maintenanceStatus", hosts)}:
+        raise Exit(
+            BAD_PARAMETER,
+            f"Unknown host {', '.join(sorted(unknown))}: the scheduler has received no offers from an agent with this name",
+        )
     return hosts
 
 
@@ -52,7 +56,7 @@ def drain(api: Api, given: Options) -> None:
     """One host after another, or all at once with --grouping=none. Where a job would miss its promise, a host is left out."""
     script = given.post_drain_script and os.path.abspath(given.post_drain_script)
     if script and not os.access(script, os.X_OK):
-        raise Exit(BAD_PARAMETER, f"No such file, or not executable: {given.post_drain_script}")
+        raise Exit(BAD_PARAMETER, f"Post-drain script not found or not executable: {given.post_drain_script}")
     overridden = [given.override_percentage, given.override_duration, given.override_reason]
     if any(overridden) and not all(overridden):
         raise Exit(
@@ -69,12 +73,15 @@ def drain(api: Api, given: Options) -> None:
         empty(api, group)
         for host in group if script else ():
             if code := subprocess.call([script, host]):
-                raise Exit(FAILED, f"{script} {host} exits with code {code}; {', '.join(group)} are DRAINED")
+                raise Exit(FAILED, f"{script} {host} exited with code {code}; already DRAINED: {', '.join(group)}")
     show(modes(api, "maintenanceStatus", hosts))
     if left and given.unsafe_hosts_file:
         Path(given.unsafe_hosts_file).write_text("\n".join([*left, ""]))
     if left:
-        raise Exit(FAILED, f"Not drained, because jobs would have too few tasks left: {', '.join(left)}")
+        raise Exit(
+            FAILED,
+            f"These hosts were not drained because some jobs would be left with too few tasks: {', '.join(left)}",
+        )
 
 
 def empty(api: Api, hosts: list[str]) -> None:

@@ -23,10 +23,12 @@ def told(given: dict[str, Any] | None, way: str | None) -> dict[str, Any]:
         return made
     if way == NONE:
         raise JobError(
-            "container has an image, but this cluster does not allow images: an operator can allow them with mesos_slave_images"
+            "container specifies an image, but images are disabled on this cluster: an operator can enable them with mesos_slave_images"
         )
     if "appc" in image:
-        raise JobError("container has an AppcImage, which this cluster does not run: use DockerImage(name=…, tag=…)")
+        raise JobError(
+            "container specifies an AppcImage, which this cluster does not support: use DockerImage(name=…, tag=…)"
+        )
     if way == EXECUTOR:  # the agent would refuse a task with an image
         return {"mesos": {}}
     if "docker" in made:  # which runs without Docker as well

@@ -26,7 +26,7 @@ def await_state(command: Command, instances: set[int] | None = None) -> None:
         return all(task["status"] in passed for task in tasks if instances is None or instance_of(task) in instances)
 
     if passed:
-        command.watch(f"{command.name} is not {state}", reached, command.options.timeout)
+        command.watch(f"{command.name} did not reach state {state}", reached, command.options.timeout)
 
 
 def create(command: Command) -> None:
@@ -40,19 +40,23 @@ def create(command: Command) -> None:
     command.open(page)
     await_state(command)
     if not command.tasks(limit=1):
-        raise Exit(FAILED, f"Error occurred while creating job {command.name}: the scheduler has no task of it")
+        raise Exit(
+            FAILED, f"Error occurred while creating job {command.name}: the scheduler reports no tasks for the job"
+        )
     print(f"Job create succeeded: job url={page}")
 
 
 def add(command: Command) -> None:
     [instance, *more], active = command.instances or [-1], command.active()
     if more or instance not in active:
-        raise Exit(BAD_PARAMETER, f"{command.options.key} is not an active instance CLUSTER/ROLE/ENV/NAME/INSTANCE")
+        raise Exit(
+            BAD_PARAMETER, f"{command.options.key} is not an active instance (expected CLUSTER/ROLE/ENV/NAME/INSTANCE)"
+        )
     first, count = max(active) + 1, command.options.count
     key = {"jobKey": command.job, "instanceId": instance}
     call = command.hooked("add_instances", "addInstances", instance_id=instance, count=count)
     command.api.accept(call(key=key, count=count))
-    tell(f"Added to {command.name}: instances {spans(range(first, first + count))}")
+    tell(f"Added instances {spans(range(first, first + count))} to {command.name}")
     command.open(command.api.page(*command.job.values()))
     await_state(command, {*range(first, first + count)})
 
@@ -162,7 +166,7 @@ def kill(command: Command) -> None:
         raise Exit(BAD_PARAMETER, f"{text}: {command.name}/0,2-5")
     instances = command.meant("kill", getattr(command.options, "strict", False))
     if not instances:
-        tell(f"No tasks to kill: none of the instances {spans(command.instances or [])} of {command.name} is active")
+        tell(f"No tasks to kill: instances {spans(command.instances or [])} of {command.name} are not active")
         return
     size, late, message = (
         len(instances) if command.options.no_batching else command.options.batch_size,
@@ -215,7 +219,9 @@ def restart(command: Command) -> None:
             return len(running) == len(batch) and time.monotonic() - since >= options.watch_secs
 
         limit = options.timeout and options.timeout + options.watch_secs
-        command.watch(f"Instances {batch} are not running again", again, limit, options.healthcheck_interval_seconds)
+        command.watch(
+            f"Instances {batch} did not return to RUNNING", again, limit, options.healthcheck_interval_seconds
+        )
     command.open(command.api.page(*command.job.values()))
     print(f"Job {command.name} restarted successfully")
 

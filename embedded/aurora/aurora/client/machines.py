@@ -14,7 +14,7 @@ def names(listed: str | None, filename: str | None) -> list[str]:
     try:
         lines = (read_text(filename) if filename else listed or "").split("\n")
     except OSError as error:  # the error already names the file
-        raise Exit(BAD_PARAMETER, f"No hosts: {error}") from None
+        raise Exit(BAD_PARAMETER, f"Cannot read the host list: {error}") from None
     except ValueError as error:
-        raise Exit(BAD_PARAMETER, f"No hosts: {filename}: {error}") from None
+        raise Exit(BAD_PARAMETER, f"Cannot read the host list: {filename}: {error}") from None
     return sorted({word for line in lines for word in re.split(r"[\s,;]+", line.partition("#")[0]) if word})

@@ -31,9 +31,13 @@ def mistakes(value: Any, at: str = "") -> Iterator[tuple[str, str, str]]:
     """Yield (field, its value as the file has it, what is wrong) of what the language takes, or fails at without a reason."""
     given, name = getattr(value, "_value", None), at.rpartition(".")[2]
     if isinstance(value, String) and isinstance(given, Written):
-        yield at, given.text, f"={given.text} is a number and becomes {float(given)}: write '{given.text}'"
+        yield (
+            at,
+            given.text,
+            f"={given.text} is a number and would be read as {float(given)}: quote it as '{given.text}'",
+        )
     if isinstance(value, Integer) and isinstance(given, float) and given % 1 and name in COUNTS:
-        yield at, str(given), f"={given} must be a whole number"
+        yield at, str(given), f"={given} must be an integer"
     for field, signature in getattr(value, "TYPEMAP", {}).items():
         if signature.required and value._schema_data[field] is Empty:
             yield f"{at}.{field}", "", " is required"

@@ -70,7 +70,7 @@ class Cluster:
                 result = self.api.call("getJobUpdateDetails", key=update["key"], query={"key": update["key"]})
                 details = (result.get("detailsList") or [result.get("details", {})])[0]
                 config = details["update"]["instructions"].get("desiredState", {}).get("task")
-                found[path] = {"user": update.get("user") or "somebody", "config": config, "key": update["key"]}
+                found[path] = {"user": update.get("user") or "an unknown user", "config": config, "key": update["key"]}
         return found
 
     def ask(self, job: Plain, tiers: Plain, running: list[Plain]) -> compare.Wanted:
@@ -136,7 +136,7 @@ class Cluster:
 
 def refusal(response: Plain) -> str:
     """Return what the scheduler says, without the whole job that some versions repeat."""
-    said = words(response) or f"it answers {response.get('responseCode')}"
+    said = words(response) or f"request failed with {response.get('responseCode')}"
     return re.sub(r":? *JobConfiguration\(.*", "", said, flags=re.DOTALL)
 
 

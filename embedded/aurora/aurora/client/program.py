@@ -17,7 +17,7 @@ Commands = dict[str, tuple[Callable[[argparse.Namespace], object], dict[str, Any
 class Parser(argparse.ArgumentParser):
     def error(self, message: str) -> NoReturn:
         if unknown := re.search(r"argument (?!--).*invalid choice: '([\w-]+)'", message):
-            raise Exit(BAD_COMMAND, f"{self.prog}: there is no command {unknown[1]}")
+            raise Exit(BAD_COMMAND, f"{self.prog}: unknown command {unknown[1]}")
         raise Exit(BAD_PARAMETER, f"{self.prog}: {message}")
 
 
@@ -52,5 +52,5 @@ def run(prog: str, commands: Commands, read: Callable[[list[str]], list[str]] = 
     except KeyboardInterrupt:
         sys.exit(INTERRUPTED)  # as shells say it
     except Exception as error:
-        logging.exception("unexpected: %s", error)
+        logging.exception("unexpected error: %s", error)
         sys.exit(UNKNOWN)

@@ -20,12 +20,12 @@ INSTEAD = {
     r"attribute 'has_key'": "KEY in DICTIONARY",
     r"attribute 'iter(items|keys|values)'": "items(), keys() or values()",
     r"attribute 'next'": "next(x)",
-    r"attribute 'decode'": "the text without decode()",
-    r"(import name|attribute) 'i(filter|map|zip)'": "map, filter or zip without the i",
+    r"attribute 'decode'": "the string without decode()",
+    r"(import name|attribute) 'i(filter|map|zip)'": "the built-in map, filter or zip",
     r"module 'string' has no attribute '(ato[fil]|capitalize|count|find|join(fields)?|lower|replace|[lr]?strip|split(fields)?|upper|zfill)'": (
-        "TEXT.join(…) or the like"
+        "a string method such as TEXT.join(…)"
     ),
-    r"module 'string' has no attribute '(letters|lowercase|uppercase)'": "string.ascii_letters or the like",
+    r"module 'string' has no attribute '(letters|lowercase|uppercase)'": "string.ascii_letters, ascii_lowercase or ascii_uppercase",
     r"module 'operator' has no attribute 'div'": "operator.floordiv or operator.truediv",
     r"(import name|attribute) '(url(encode|open|retrieve)|(un)?quote(_plus)?)'|No module named '(urllib2|urlparse|httplib)'": "urllib.parse or urllib.request",
     r"No module named 'c?StringIO'": "from io import StringIO",
@@ -34,18 +34,18 @@ INSTEAD = {
     r"name 'execfile'": "include('FILE')",
     r"name 'file'": "open",
     r"name 'apply'": "FUNCTION(*ARGUMENTS)",
-    r"leading zeros": "0o755 for 0755",
+    r"leading zeros": "0o755 instead of 0755",
     r"exception types must be parenthes": "except ERROR as NAME",
-    r"SyntaxError: invalid .*`": "repr(x) for `x`",
-    r"SyntaxError: invalid .*<>": "!= for <>",
+    r"SyntaxError: invalid .*`": "repr(x) instead of `x`",
+    r"SyntaxError: invalid .*<>": "!= instead of <>",
     r"SyntaxError: invalid .*\braise [\w.]+, ": "raise ERROR(TEXT)",
     r"SyntaxError: invalid .*\bur['\"]": "r'TEXT'",
-    r"SyntaxError: invalid .*\d+L\b": "the number without L",
+    r"SyntaxError: invalid .*\d+L\b": "the number without the L suffix",
     r"'cmp'": "key=FUNCTION",
     r"BytesWarning|\(not \"bytes\"\) to str": "OUTPUT.decode(), open(FILE) without 'b', or TEXT without encode()",
     r"bytes-like object is required, not 'str'": "TEXT.encode()",
-    r"not supported between instances of '(int|float|str|NoneType)' and '(int|float|str|NoneType)'": "one type on both sides",
-    r"use of tabs": "blanks instead of tabs",
+    r"not supported between instances of '(int|float|str|NoneType)' and '(int|float|str|NoneType)'": "the same type on both sides",
+    r"use of tabs": "spaces instead of tabs",
     r"'o?dict_\w+'\)? (and|has|object)": "list(DICTIONARY.keys())",
 }
 PYTHON2 = re.compile(
@@ -87,8 +87,8 @@ def read(text: str, name: str) -> CodeType:
 def remedy(said: str) -> str:
     """What to add to Python's message where it is about a file of Python 2."""
     if found := next((text for pattern, text in INSTEAD.items() if re.search(pattern, said)), None):
-        return f" (this is Python 2, and job files are Python 3 here: write {found})"
-    return " (this is Python 2, and job files are Python 3 here)" if PYTHON2.search(said) else ""
+        return f" (this is Python 2 code, but this client reads job files as Python 3: use {found})"
+    return " (this is Python 2 code, but this client reads job files as Python 3)" if PYTHON2.search(said) else ""
 
 
 # --- print x ---------------------------------------------------------------------------------------------------------
@@ -224,8 +224,10 @@ def check_texts(text: str, file: str) -> None:
         except UnicodeDecodeError:
             continue  # letters of Latin-1, which Python 2 could not send
         if there != here:
-            said = f"{token.string[:60]} is {there[:60]!r} for Aurora's client and {here[:60]!r} in Python 3"
-            raise Ambiguous(f"{said}: write the letters themselves", (file, token.start[0], None, None))
+            said = f"{token.string[:60]} is {there[:60]!r} in Python 2 but {here[:60]!r} in Python 3"
+            raise Ambiguous(
+                f"{said}: use the literal characters instead of byte escapes", (file, token.start[0], None, None)
+            )
 
 
 def check_names(tree: ast.Module, file: str) -> None:
@@ -245,8 +247,8 @@ def check_names(tree: ast.Module, file: str) -> None:
             names = [node for node in ast.walk(statement) if isinstance(node, ast.Name)]
             for node in names:
                 if isinstance(node.ctx, ast.Load) and stored.get(node.id, "").isdigit() and node.id not in dict(inner):
-                    text = f"{node.id} is changed by the list in line {stored[node.id]} for Aurora's client only"
-                    raise Ambiguous(f"{text}: use another name there", (file, node.lineno, None, None))
+                    text = f"{node.id} is overwritten by the list comprehension on line {stored[node.id]} in Python 2 but not in Python 3"
+                    raise Ambiguous(f"{text}: rename the loop variable", (file, node.lineno, None, None))
             for name, line in inner:
                 if name in stored:
                     stored[name] = str(line)

@@ -34,7 +34,7 @@ def amounts(aggregate: dict[str, Any]) -> dict[str, float]:
 
 def get(command: Command) -> None:
     if len(command.parts) != 1:
-        raise Exit(BAD_PARAMETER, f"{command.options.key} is not CLUSTER/ROLE")
+        raise Exit(BAD_PARAMETER, f"Invalid role {command.options.key}: expected CLUSTER/ROLE")
     result = command.api.call("getQuota", ownerRole=command.parts[0])
     if command.options.write_json:
         print(json.dumps(result))
@@ -48,7 +48,7 @@ def megabytes(text: str) -> float:
     """10G, 512MB, or megabytes without a unit."""
     if found := re.fullmatch(r"(\d+(?:\.\d+)?)\s*([KMGT]?)i?B?", text, re.IGNORECASE):
         return float(found[1]) * MEGABYTES[found[2].upper()]
-    raise argparse.ArgumentTypeError(f"{text} is not a size such as 512M, 10G or 1T")
+    raise argparse.ArgumentTypeError(f"invalid size {text}: expected a value such as 512M, 10G or 1T")
 
 
 def put(api: Api, role: str, wanted: dict[str, float]) -> None:
@@ -59,12 +59,12 @@ def put(api: Api, role: str, wanted: dict[str, float]) -> None:
 def set_(api: Api, given: argparse.Namespace) -> None:
     wanted = {"numCpus": given.cpu, "ramMb": given.ram, "diskMb": given.disk}
     put(api, given.role, wanted)
-    tell(f"Quota of {given.role}: {', '.join(f'{UNITS[n][0]} {v:g}{UNITS[n][1]}' for n, v in wanted.items())}")
+    tell(f"Quota for {given.role}: {', '.join(f'{UNITS[n][0]} {v:g}{UNITS[n][1]}' for n, v in wanted.items())}")
 
 
 def increase(api: Api, given: argparse.Namespace) -> None:
     now = amounts(api.call("getQuota", ownerRole=given.role).get("quota", {}))
     more = {"numCpus": given.cpu, "ramMb": given.ram, "diskMb": given.disk}
     wanted = {name: now.get(name, 0) + value for name, value in more.items()}
-    tell(f"Quota of {given.role}: {', '.join(f'{UNITS[n][0]} {now.get(n, 0):g} -> {v:g}' for n, v in wanted.items())}")
+    tell(f"Quota for {given.role}: {', '.join(f'{UNITS[n][0]} {now.get(n, 0):g} -> {v:g}' for n, v in wanted.items())}")
     put(api, given.role, wanted)

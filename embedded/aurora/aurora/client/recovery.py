@@ -28,7 +28,9 @@ def list_backups(api: Api, _given: Options) -> None:
 
 def stage(api: Api, given: Options) -> None:
     api.call("stageRecovery", backupId=given.backup)
-    tell(f"Loaded {given.backup}. scheduler_print_recovery_tasks shows it, scheduler_commit_recovery restores it")
+    tell(
+        f"Staged {given.backup}. Run scheduler_print_recovery_tasks to inspect it, or scheduler_commit_recovery to restore it"
+    )
 
 
 def print_tasks(api: Api, _given: Options) -> None:
@@ -42,19 +44,19 @@ def print_tasks(api: Api, _given: Options) -> None:
 
 def delete_tasks(api: Api, given: Options) -> None:
     api.call("deleteRecoveryTasks", query={"taskIds": re.findall(r"[^\s,]+", given.tasks)})
-    tell("Deleted from the loaded backup")
+    tell("Deleted the tasks from the staged backup")
 
 
 def commit(api: Api, _given: Options) -> None:
     api.call("commitRecovery")
-    tell("The scheduler restores the loaded backup and restarts")
+    tell("The scheduler will restore the staged backup and restart")
 
 
 def unload(api: Api, _given: Options) -> None:
     api.call("unloadRecovery")
-    tell("Unloaded the backup: nothing has changed")
+    tell("Unloaded the staged backup; no changes were made")
 
 
 def snapshot(api: Api, _given: Options) -> None:
     api.call("snapshot")
-    tell("The scheduler has written a snapshot of its storage")
+    tell("Created a snapshot of the scheduler storage")

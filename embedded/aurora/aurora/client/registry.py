@@ -54,8 +54,8 @@ def image(cluster: str, name: str, tag: str) -> str:
     try:
         found = digest(f"{registry}/v2/{name}/manifests/{tag}")
         if ":" not in found:
-            raise ValueError("it has no digest")
+            raise ValueError("the response contains no digest")
     except (OSError, ValueError, KeyError, http.client.HTTPException) as error:
-        remedy = f"try again, or give the image yourself: --bind 'docker.image[{name}][{tag}]=IMAGE'"
-        raise RegistryError(f"{registry} does not return the digest of {name}:{tag}: {error}; {remedy}") from None
+        remedy = f"try again, or specify the image with --bind 'docker.image[{name}][{tag}]=IMAGE'"
+        raise RegistryError(f"failed to get the digest of {name}:{tag} from {registry}: {error}; {remedy}") from None
     return f"{name}@{found}" if registry == HUB else f"{urllib.parse.urlsplit(registry).netloc}/{name}@{found}"

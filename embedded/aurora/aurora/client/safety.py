@@ -30,7 +30,7 @@ def overrides(path: str | None) -> dict[str, tuple[float, int]]:
                 parse(job, instances=False)
                 found[job] = uptime.percentage(least), uptime.duration(time)
         except (ValueError, argparse.ArgumentTypeError, Exit) as error:
-            raise Exit(BAD_CONFIG, f"{path}, line {number}, is not JOB PERCENTAGE DURATION: {error}") from None
+            raise Exit(BAD_CONFIG, f"{path}, line {number}: expected JOB PERCENTAGE DURATION: {error}") from None
     return found
 
 

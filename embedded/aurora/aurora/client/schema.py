@@ -57,7 +57,7 @@ def order(*processes: Any) -> list[Any]:
 
 def sequential(task: Any) -> Any:
     if list(task.constraints()):
-        raise ValueError("a SequentialTask has no other constraints")
+        raise ValueError("a SequentialTask cannot have additional constraints")
     return task(constraints=order(*task.processes())) if task.has_processes() else task
 
 

@@ -45,8 +45,8 @@ def division(a: Any, b: Any, becomes: str = "") -> Any:
     if a % b and becomes == "share" and 0 < a / b < 1:
         return a / b  # a task with no processor time is refused by both
     if a % b and not (becomes == "whole" and a / b > 0):
-        text = f"{a}/{b} is {a // b} for Aurora's client and {a / b:g} in Python 3"
-        raise Ambiguous(f"{text}: write {a}//{b} or {a}/{b}.0")
+        text = f"{a}/{b} is {a // b} in Python 2 but {a / b:g} in Python 3"
+        raise Ambiguous(f"{text}: use {a}//{b} or {a}/{b}.0")
     return a // b
 
 
@@ -80,8 +80,8 @@ class Rounded(int):
 
     def refuse(self) -> str:
         number = int(self)
-        text = f"a text has {number}.0 from round() for Aurora's client and {number} in Python 3"
-        raise Ambiguous(f"{text}: write int(round(…)) or float(round(…))")
+        text = f"the result of round() is formatted as {number}.0 in Python 2 but {number} in Python 3"
+        raise Ambiguous(f"{text}: use int(round(…)) or float(round(…))")
 
     __repr__ = __str__ = refuse
 
@@ -89,7 +89,7 @@ class Rounded(int):
 def rounded(number: Any, ndigits: int | None = None) -> Any:
     found = round(number, ndigits)
     if not ndigits and isinstance(number, float) and abs(number) % 1 == 0.5 and found != (old := away(number)):
-        raise Ambiguous(f"round({number}) is {old} for Aurora's client and {found} in Python 3: write {old}")
+        raise Ambiguous(f"round({number}) is {old} in Python 2 but {found} in Python 3: use {old}")
     return Rounded(found) if ndigits is None and isinstance(found, int) else found
 
 
@@ -99,8 +99,8 @@ def away(number: float) -> int:
 
 
 def octal(number: int) -> str:
-    text = f"oct({number}) is 0{number:o} for Aurora's client and 0o{number:o} in Python 3"
-    raise Ambiguous(f"{text}: write '0%o' % {number}")
+    text = f"oct({number}) is 0{number:o} in Python 2 but 0o{number:o} in Python 3"
+    raise Ambiguous(f"{text}: use '0%o' % {number}")
 
 
 # --- numbers by which some files spread the times of their jobs ------------------------------------------------------
@@ -210,7 +210,7 @@ def together(*values: Any) -> Any:
 def mapped(function: Any, *items: Any, **more: Any) -> Any:
     """map, where Python 2 went on to the end of the longest list."""
     if len({len(one) for one in items if isinstance(one, Sized)}) > 1:
-        text = "map stops at the end of the longest list for Aurora's client, and of the shortest in Python 3"
+        text = "map() stops at the end of the longest list in Python 2 but the shortest in Python 3"
         raise Ambiguous(f"{text}: pass lists of the same length")
     made = map(together if function is None else function, *items, **more)
     return made if endless(items) else List(made)

@@ -21,7 +21,7 @@ def sandbox(cluster: str, task: Task, whole: bool) -> str:
     entry, name = entry_of(cluster), task["assignedTask"]["taskId"]
     root, run = entry.get("slave_root"), entry.get("slave_run_directory", "latest")
     if not root:
-        raise Exit(BAD_CONFIG, f"Cluster {cluster} needs slave_root in clusters.json: the work_dir of its agents")
+        raise Exit(BAD_CONFIG, f"Cluster {cluster} has no slave_root in clusters.json: set it to the agents' work_dir")
     path = f"{root}/slaves/*/frameworks/*/executors/thermos-{name}/runs/{run}"
     return path if whole else f"{path}/sandbox"
 
@@ -39,7 +39,7 @@ def found(command: Command, **query: Any) -> list[Task]:
     query["instanceIds"] = command.instances or []
     if tasks := command.tasks(statuses=LIVE, **query):
         return tasks
-    raise Exit(BAD_PARAMETER, f"Job {command.options.key} has no running task")
+    raise Exit(BAD_PARAMETER, f"Job {command.options.key} has no running tasks")
 
 
 def words(text: str | None) -> list[str]:
@@ -84,8 +84,8 @@ def run(command: Command) -> None:
             shut_out = shut_out or without_shell or (done.returncode == 255 and "Permission denied" in done.stdout)
     if closed:
         user = command.options.ssh_user or command.job["role"]
-        remedy = f". They refuse to log in {user}: choose another user, such as --ssh-user=root" if shut_out else ""
-        raise Exit(255, f"{closed} of {len(tasks)} hosts could not be reached by ssh{remedy}")
+        remedy = f". Login as {user} was denied: use a different user, for example --ssh-user=root" if shut_out else ""
+        raise Exit(255, f"{closed} of {len(tasks)} hosts could not be reached over SSH{remedy}")
 
 
 def ssh(command: Command) -> None:

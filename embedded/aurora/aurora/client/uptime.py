@@ -28,7 +28,7 @@ def duration(text: str) -> int:
     text = text.strip()
     found = re.fullmatch(r"(?:(\d+)d)?(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?", text)
     if not text or not found:
-        raise argparse.ArgumentTypeError(f"{text!r} is not a time such as 30m, 2h or 1d3h45m")
+        raise argparse.ArgumentTypeError(f"invalid duration {text!r}: expected a value such as 30m, 2h or 1d3h45m")
     return sum(int(found[i] or 0) * size for i, size in enumerate(SECONDS.values(), 1))
 
 
@@ -44,14 +44,14 @@ def durations(text: str) -> list[int]:
 
 def percentage(text: str) -> float:
     if not 0 < (number := float(text)) <= 100:
-        raise argparse.ArgumentTypeError(f"{text} must be above 0 and at most 100")
+        raise argparse.ArgumentTypeError(f"{text} must be greater than 0 and at most 100")
     return number
 
 
 def percentiles(text: str) -> list[float]:
     numbers = sorted(map(percentage, text.split(",")), reverse=True)
     if numbers[0] == 100:
-        raise argparse.ArgumentTypeError("a percentile must be below 100")
+        raise argparse.ArgumentTypeError("a percentile must be less than 100")
     return numbers
 
 

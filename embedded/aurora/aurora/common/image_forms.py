@@ -17,19 +17,19 @@ def wrong_name(text: str) -> str:
     """Return why this is no image, or nothing."""
     if NAME.fullmatch(text):
         return ""
-    said = f"{text[:200]!r} is not the name of an image, such as shop/web:7"
+    said = f"{text[:200]!r} is not a valid image name (example: shop/web:7)"
     if both := re.fullmatch(rf"(.*){TAG}({DIGEST})", text):
-        return f"{said}: leave out the tag or the digest, as in {both[1]}{both[2]}"
+        return f"{said}: specify either a tag or a digest, for example {both[1]}{both[2]}"
     if re.match(r"https?://", text):
-        return f"{said}: leave out {text.partition('//')[0]}//"
-    return f"{said}: leave out the blanks" if re.search(r"\s", text) else said
+        return f"{said}: remove the {text.partition('//')[0]}// prefix"
+    return f"{said}: remove the whitespace" if re.search(r"\s", text) else said
 
 
 def wrong_path(path: str) -> str:
     """Return why no volume can be at this path, or nothing."""
     if path.startswith("/") and "\0" not in path and ".." not in path.split("/"):
         return ""
-    return f"a volume has the path {path[:200]!r}, but a path must begin with / and not contain '..'"
+    return f"invalid volume path {path[:200]!r}: must be absolute and must not contain '..'"
 
 
 def wrong_parameter(name: str, value: str) -> str:
@@ -42,6 +42,6 @@ def wrong_parameter(name: str, value: str) -> str:
             next((wrong for path in value.split(":")[:2] if (wrong := wrong_path(path))), "") if name[0] == "v" else ""
         )
     return (
-        f"container=Docker(…) has the parameter {name}={value[:100]}, which is not supported here. Use env=NAME=VALUE, "
+        f"unsupported parameter {name}={value[:100]} in container=Docker(…). Use env=NAME=VALUE, "
         "volume=/HOST/PATH:/PATH[:ro] or net=host"
     )

@@ -41,7 +41,7 @@ def tls(attempt=0, upgrade=False):
         if given.get("CERT_FILE"):
             context.load_cert_chain(given["CERT_FILE"], given.get("KEY_FILE"))
     except OSError as error:
-        raise MesosError(f"TLS is not possible with {given}: {error}") from None
+        raise MesosError(f"cannot set up TLS with {given}: {error}") from None
     return context
 
 
@@ -69,7 +69,7 @@ class Stream:
             self.response = self.events.getresponse()
             if self.response.status != 200:
                 reason = self.response.read(500).decode(errors="replace").strip()
-                raise MesosError(f"{address} answers {self.response.status} to SUBSCRIBE: {reason}")
+                raise MesosError(f"SUBSCRIBE to {address} returned HTTP {self.response.status}: {reason}")
             self.events.sock.settimeout(timeout)
         except BROKEN as error:
             raise MesosError(f"{address}: {error}") from error
@@ -81,8 +81,8 @@ class Stream:
             while length := self.response.readline(32):
                 yield json.loads(self.response.read(int(length)))
         except BROKEN as error:
-            raise MesosError(f"the stream from {self.address} broke: {error}") from error
-        raise MesosError(f"{self.address} ended the stream")
+            raise MesosError(f"lost the event stream from {self.address}: {error}") from error
+        raise MesosError(f"{self.address} closed the event stream")
 
     def batches(self):
         """Lists of the events that have come since the last list, so that many can be dealt with at once."""
@@ -115,7 +115,7 @@ class Stream:
             # Subscribe again rather than go on with a call lost; the peer may have ended that connection as well.
             with contextlib.suppress(OSError, AttributeError):
                 self.events.sock.shutdown(socket.SHUT_RDWR)
-            raise MesosError(f"{body['type']} to {self.address}: {error}") from error
+            raise MesosError(f"{body['type']} to {self.address} failed: {error}") from error
         if answer.status >= 300:
             kind = Unready if answer.status == 503 else Refusal
-            raise kind(f"{self.address} refused {body['type']}: {answer.status} {text}")
+            raise kind(f"{self.address} rejected {body['type']}: HTTP {answer.status} {text}")

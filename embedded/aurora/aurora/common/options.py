@@ -17,9 +17,9 @@ class Unused(argparse.Action):
     """A flag that other programs of this name have: said, so that nobody waits for its effect."""
 
     def __call__(self, parser, _namespace, value, option=None):
-        print(f"{parser.prog}: {option} has no effect in the embedded default", file=sys.stderr)
+        print(f"{parser.prog}: {option} has no effect in the embedded implementation", file=sys.stderr)
 
 
 def accept(parser, names):
     for name in names.split():
-        parser.add_argument(f"--{name}", nargs="?", action=Unused, help="no effect")
+        parser.add_argument(f"--{name}", nargs="?", action=Unused, help="ignored")

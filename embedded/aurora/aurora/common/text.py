@@ -18,5 +18,5 @@ def read_text(path: str | Path) -> str:
     try:
         codecs.lookup(encoding)
     except LookupError:
-        raise ValueError(f"line 1 declares an unknown encoding {encoding}: save the file as UTF-8") from None
+        raise ValueError(f"line 1 declares an unknown encoding ({encoding}): save the file as UTF-8") from None
     return decode(data, encoding)

@@ -51,7 +51,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         try:
             self.body = self.read()  # before any answer, which whoever is still sending would not read
             if not (page := getattr(self, f"{verb}_{head.replace('.', '_')}", None)):
-                raise Problem(404, f"{self.command} /{head} is not served by the embedded default")
+                raise Problem(404, f"{self.command} /{head} is not supported by the embedded implementation")
             self.check(head)
             page(parts)
         except Problem as problem:
@@ -59,18 +59,18 @@ class Handler(http.server.BaseHTTPRequestHandler):
             if problem.status == 413:
                 self.pass_over()
         except (ConnectionError, TimeoutError):
-            log.info("%s went away", self.client_address[0])
+            log.info("%s disconnected", self.client_address[0])
         except Exception:
             log.exception("%s %s", self.command, self.path)
             self.server.errors += 1
-            self.send(500, "Internal error; the log says more.\n")
+            self.send(500, "Internal error; see the log for details.\n")
 
     do_HEAD = do_POST = do_GET
 
     def read(self):
         length = self.headers.get("Content-Length") or "0"
         if not re.fullmatch("[0-9]{1,9}", length) or int(length) > LIMIT:
-            raise Problem(413, f"At most {LIMIT} bytes are accepted")
+            raise Problem(413, f"Request body too large: the limit is {LIMIT} bytes")
         return self.rfile.read(int(length))
 
     def refuse(self, problem):

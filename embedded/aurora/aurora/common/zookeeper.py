@@ -29,7 +29,7 @@ def first(zk, path, prefix):
     except NoNodeError:
         return None
     except (ValueError, RecursionError) as error:
-        log.error("%s/%s has no readable content: %s", path, min(children), error)
+        log.error("cannot parse znode %s/%s: %s", path, min(children), error)
         return None
 
 

@@ -25,11 +25,11 @@ def explain(ports: dict[str, int], group: Path | None, threads: int) -> str:
     """Return what may have made a task fail of which nothing runs any more, as sentences that follow others."""
     found = []
     if group and limits.crowded(group):
-        found.append(f"The task was refused more than {threads} threads.")
+        found.append(f"The task reached its limit of {threads} threads.")
     names: dict[int, list[str]] = {}
     for name, port in ports.items():
         names.setdefault(port, []).append(name)
     for port, known in names.items():
         if taken(port):
-            found.append(f"Another program has port {port} ({', '.join(sorted(known))}).")
+            found.append(f"Port {port} ({', '.join(sorted(known))}) is in use by another process.")
     return "".join(f" {sentence}" for sentence in found)

@@ -64,8 +64,8 @@ def wanted(given: Assignment) -> Image:
     agent, text = given.container["agent"], given.container["text"]
     if agent.get("docker"):
         raise refused(
-            f"{DOCKER} came for Docker's own containerizer, which is not supported here. If mesos_slave_images allows "
-            "images, this cluster's client sends jobs in a form that runs without it."
+            f"{DOCKER} was submitted for the Docker containerizer, which is not supported. Enable mesos_slave_images "
+            "and submit the job with this cluster's client, which converts it to run without Docker."
         )
     told = agent.get("mesos") or {}
     docker = text.get("docker") or (text if isinstance(text.get("image"), str) else None)
@@ -110,13 +110,13 @@ def enter(given: Assignment, run: str, settings: Settings, stopped: Callable[[],
     if image.brought:
         found = Unpacked(Path(run) / "taskfs", {})
         if not found.files.is_dir():
-            raise refused(f"the agent has not provided the image {image.name}.")
+            raise refused(f"the agent did not provide the image {image.name}.")
     elif chosen.allowed:
         found = Store(chosen, Path(run), stopped).bring(image.name)
     else:
         raise refused(
-            f"the job needs the image {image.name}, but this cluster does not allow images. Set mesos_slave_images, which gives the "
-            "executor its flag --images."
+            f"the job requires the image {image.name}, but images are disabled on this cluster. Set mesos_slave_images, which passes "
+            "--images to the executor."
         )
     role, variables = settings.user_of(given.role), {**found.variables, **image.variables}
     memory = given.job.task.resources.ram

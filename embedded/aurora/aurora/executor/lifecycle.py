@@ -28,13 +28,13 @@ def answers(port: int, endpoint: str, limit: float) -> bool:
     try:
         connection.connect()
     except OSError as error:
-        say(f"POST {endpoint} at port {port}: {error}")
+        say(f"POST {endpoint} on port {port} failed: {error}")
         return False
     try:
         connection.request("POST", "/" + endpoint.lstrip("/"), b"")
-        say(f"POST {endpoint} at port {port}: {connection.getresponse().status}")
+        say(f"POST {endpoint} on port {port} returned HTTP {connection.getresponse().status}")
     except (OSError, http.client.HTTPException) as error:
-        say(f"POST {endpoint} at port {port}: {error!r}")
+        say(f"POST {endpoint} on port {port} failed: {error!r}")
     finally:
         connection.close()
     return True

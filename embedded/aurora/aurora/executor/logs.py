@@ -30,9 +30,11 @@ TO_FILES = PROFILE + 'mkdir -p "$1" && exec "$0" -c "$2" >>"$1/stdout" 2>>"$1/st
 def check(logger: Logger) -> None:
     """Refuse what is no way to log."""
     if logger.destination not in ("file", "console", "both", "none") or logger.mode not in ("standard", "rotate"):
-        raise JobError(f"Task initialization failed: Logger({logger.destination=}, {logger.mode=}) is unknown.")
+        raise JobError(
+            f"Task initialization failed: invalid Logger(destination={logger.destination!r}, mode={logger.mode!r})."
+        )
     if logger.mode == "rotate" and (logger.rotate.log_size <= 0 or logger.rotate.backups < 0):
-        raise JobError("Task initialization failed: a RotatePolicy needs a log_size above 0 and no negative backups.")
+        raise JobError("Task initialization failed: RotatePolicy requires log_size > 0 and backups >= 0.")
 
 
 def start(
@@ -129,7 +131,7 @@ def copy(pipe: BinaryIO, file: File, console: int | None) -> None:
                 try:
                     way(data)
                 except OSError as error:
-                    say(f"{file.path}: {error}: no more output is kept there")
+                    say(f"cannot write output for {file.path}: {error}; discarding further output")
                     ways.remove(way)
             if not (data := os.read(pipe.fileno(), BLOCK)):
                 break

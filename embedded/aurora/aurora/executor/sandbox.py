@@ -27,7 +27,7 @@ class Sandbox:
         try:
             self.user = pwd.getpwnam(role) if role else pwd.getpwuid(os.geteuid())
         except KeyError:
-            raise JobError(f"Task started with unknown user. This agent has no user {role}.") from None
+            raise JobError(f"Task started with unknown user. User {role} does not exist on this agent.") from None
         self.run, self.path = Path(run), Path(run) / "sandbox"
         self.places = [self.path]  # where the task writes
         self.inherited = executors() if preserve_env else {"PATH": os.environ.get("PATH", os.defpath)}

@@ -56,22 +56,27 @@ def parse(words: list[str] | None = None) -> Settings:
     parser = argparse.ArgumentParser(prog="thermos_executor", allow_abbrev=False)
     options.accept(parser, WITHOUT_EFFECT)
     parser.add_argument("--stop_timeout_in_secs", type=int, default=120)
-    parser.add_argument("--preserve_env", action="store_true", help="processes get the executor's environment")
-    parser.add_argument("--nosetuid", action="store_true", help="processes run as the executor's user")
+    parser.add_argument("--preserve_env", action="store_true", help="pass the executor's environment to processes")
+    parser.add_argument("--nosetuid", action="store_true", help="run processes as the executor's user")
     parser.add_argument(
-        "--nosetuid-health-checks", action="store_true", help="shell health checks run as the executor's user too"
+        "--nosetuid-health-checks", action="store_true", help="run shell health checks as the executor's user"
     )
-    parser.add_argument("--execute-as-user", default="", help="processes run as this user instead of the job's role")
+    parser.add_argument("--execute-as-user", default="", help="run processes as this user instead of the job's role")
     parser.add_argument(
-        "--no-limits", action="store_true", help="do not limit tasks where Mesos cannot do it (not in upstream)"
+        "--no-limits",
+        action="store_true",
+        help="do not enforce resource limits when Mesos cannot enforce them (not in Apache Aurora)",
     )
     parser.add_argument(
-        "--max-threads", type=int, default=8192, help="limit of a task, where Mesos cannot limit it (not in upstream)"
+        "--max-threads",
+        type=int,
+        default=8192,
+        help="maximum threads per task when Mesos cannot enforce limits (not in Apache Aurora)",
     )
     parser.add_argument(
         "--cpu-quota",
         action="store_true",
-        help="where Mesos cannot limit tasks, allow no more processor time than reserved, like cgroups_enable_cfs (not in upstream)",
+        help="cap CPU time at the reserved amount when Mesos cannot enforce limits, like cgroups_enable_cfs (not in Apache Aurora)",
     )
     logs = parser.add_argument_group("processes without their own logger")
     logs.add_argument("--runner-logger-destination", default="file", choices=["file", "console", "both", "none"])
@@ -80,33 +85,37 @@ def parse(words: list[str] | None = None) -> Settings:
     logs.add_argument("--runner-rotate-log-backups", type=int, default=5)
     register = parser.add_argument_group("jobs with announce=Announcer(…)")
     register.add_argument(
-        "--announcer-ensemble", default="", help="ZooKeeper's HOST:PORT,…; without it, no job is announced"
+        "--announcer-ensemble", default="", help="ZooKeeper ensemble (HOST:PORT,…); if unset, jobs are not announced"
     )
     register.add_argument("--announcer-serverset-path", default="/aurora")
-    register.add_argument("--announcer-hostname", default="", help="announce this name instead of the agent's")
-    register.add_argument("--announcer-zookeeper-auth-config", default="", help="a JSON file with auth and acl")
+    register.add_argument("--announcer-hostname", default="", help="hostname to announce instead of the agent's")
     register.add_argument(
-        "--announcer-allow-custom-serverset-path", action="store_true", help="use the zk_path of a job"
+        "--announcer-zookeeper-auth-config", default="", help="JSON file with ZooKeeper auth and acl settings"
+    )
+    register.add_argument(
+        "--announcer-allow-custom-serverset-path", action="store_true", help="allow jobs to set their own zk_path"
     )
     images = parser.add_argument_group("jobs with container=Mesos(image=…) or Docker(image=…)")
     images.add_argument(
         "--images",
         action="store_true",
-        help="get images that the agent does not provide (not in upstream, like all --image options)",
+        help="pull images that the agent does not provide (the --image* options are not in Apache Aurora)",
     )
     images.add_argument(
         "--image-registry",
         default="",
-        help="registry for names without a registry: http(s)://HOST:PORT, or a directory of NAME:TAG.tar",
+        help="registry for unqualified image names: http(s)://HOST:PORT, or a directory of NAME:TAG.tar files",
     )
     images.add_argument(
-        "--image-directory", default="", help="where images are unpacked; default: WORK_DIR/images of the agent"
+        "--image-directory", default="", help="directory for unpacked images (default: images/ in the agent's work_dir)"
     )
-    images.add_argument("--image-limit-gb", type=float, default=20, help="remove unused images above this size")
+    images.add_argument(
+        "--image-limit-gb", type=float, default=20, help="remove unused images when the image store exceeds this size"
+    )
     images.add_argument(
         "--sandbox-mount-point",
         default="/mnt/mesos/sandbox",
-        help="path of the sandbox inside an image (as in upstream)",
+        help="path of the sandbox inside an image (as in Apache Aurora)",
     )
     given = parser.parse_args(words)
     rotate = RotatePolicy(given.runner_rotate_log_size_mb * 1024 * 1024, given.runner_rotate_log_backups)

@@ -40,7 +40,7 @@ def read(run: Path) -> Record:
     with open(open_below(run, ["checkpoints", "task.json"])) as file:
         task = json.load(file)
     if CHECKPOINT - {*task}:
-        raise ValueError("a checkpoint without " + ", ".join(CHECKPOINT - {*task}))
+        raise ValueError("checkpoint is missing " + ", ".join(CHECKPOINT - {*task}))
     task["state"] = "LOST" if lost and task["state"] == "RUNNING" else task["state"]
     for process in task["processes"]:
         only = {"state": process["state"], "code": process.get("code"), "pid": None, "started": None, "ended": None}
@@ -124,5 +124,5 @@ def tasks(root: str | Path) -> dict[str, tuple[Path, Record]]:
             task = read_upstream(run) if os.path.isdir(run / "checkpoints/checkpoints") else read(run)
             found[task["taskId"]] = (run, task)
         except (OSError, ValueError, TypeError, KeyError, AttributeError):
-            log.debug("no checkpoint in %s, or none yet", run, exc_info=True)
+            log.debug("no readable checkpoint in %s yet", run, exc_info=True)
     return dict(sorted(found.items(), key=lambda item: -item[1][1]["started"]))

@@ -68,11 +68,11 @@ class Api(web.Handler):
             leader = program.leader()
             if leader in (None, program.url):
                 raise web.Problem(503, "No leader found, not redirecting")
-            raise web.Problem(307, f"{leader} leads", Location=f"{leader}{self.path}")
+            raise web.Problem(307, f"Redirecting to the leader at {leader}", Location=f"{leader}{self.path}")
 
     def get_leaderhealth(self, _parts):
         if self.program.state != "ACTIVE":
-            raise web.Problem(503 if self.program.leader() else 502, "Not leading")
+            raise web.Problem(503 if self.program.leader() else 502, "Not the leader")
         self.send(200, "OK\n")
 
     def metrics(self):
@@ -91,7 +91,9 @@ class Api(web.Handler):
     def user(self):
         """Who asks, of those whom the scheduler knows."""
         if not (user := self.program.realm.user(self.headers.get("Authorization"))):
-            text = "Not authenticated: the client needs a user of the scheduler's -shiro_ini_path in ~/.netrc"
+            text = (
+                "Not authenticated: add the credentials of a user from the scheduler's -shiro_ini_path file to ~/.netrc"
+            )
             raise web.Problem(401, text, **{"WWW-Authenticate": 'Basic realm="Apache Aurora Scheduler"'})
         return user
 
@@ -111,11 +113,11 @@ class Api(web.Handler):
     def post_api(self, parts):
         form = FORMS.get(self.headers.get("Content-Type", "").lower().replace(" ", ""))
         if parts or not form:
-            raise web.Problem(404 if parts else 415, f"POST /api with Content-Type {' or '.join(FORMS)}")
+            raise web.Problem(404 if parts else 415, f"Expected POST /api with Content-Type {' or '.join(FORMS)}")
         try:
             call = wire.unpack(self.body, form)
         except wire.Malformed as error:
-            values = {"message": f"This is not a valid call: {error}", "type": BROKEN}
+            values = {"message": f"Invalid API call: {error}", "type": BROKEN}
             return self.send_message(wire.Message(error.name, wire.ERROR, error.number, values))
         if call.kind != wire.CALL or call.name not in structures.CALLS:
             values = {"message": f"Invalid method name: '{call.name}'", "type": UNKNOWN_CALL}
@@ -124,7 +126,7 @@ class Api(web.Handler):
         try:
             return self.send_message(answer)
         except wire.Malformed as error:  # /apibeta takes more than Aurora's interface can say
-            log.warning("left out of the answer to %s: %s", call.name, error)
+            log.warning("omitted invalid data from the response to %s: %s", call.name, error)
             return self.send_message(
                 answer._replace(values={"success": wire.fitting("Response", answer.values["success"])})
             )
@@ -137,7 +139,7 @@ class Api(web.Handler):
             if needed and not self.program.realm.permits(user, needed):
                 return calls.response("AUTH_FAILED", f"Subject {user} lacks permission {':'.join(needed)}")
         if self.program.state != "ACTIVE":
-            return calls.response("ERROR_TRANSIENT", "Storage is not READY: this scheduler does not lead")
+            return calls.response("ERROR_TRANSIENT", "Storage is not READY: this scheduler is not the leader")
         return calls.answer(self.program.scheduler, call.name, call.values)
 
     # --- the calls of older clients ----------------------------------------------------------------------------------
@@ -152,14 +154,14 @@ class Api(web.Handler):
             job = arguments["job"] if "job" in arguments else arguments["description"]["taskConfig"]["job"]
             wanted += [job[part] for part in KEY if part in job]
         if not self.program.realm.permits(user, wanted):
-            raise web.Problem(403, f"{user} is not permitted to {':'.join(wanted)}")
+            raise web.Problem(403, f"User {user} lacks permission {':'.join(wanted)}")
 
     def post_apibeta(self, parts):
         # A page of another site cannot post this type without the browser asking first.
         if self.headers.get_content_type() != "application/json" or len(parts) != 1:
-            raise web.Problem(400, "POST /apibeta/CALL with application/json")
+            raise web.Problem(400, "Expected POST /apibeta/CALL with Content-Type application/json")
         if not (call := CALLS.get(parts[0])):
-            raise web.Problem(404, f"A call is one of {', '.join(CALLS)}")
+            raise web.Problem(404, f"Unknown call; available calls: {', '.join(CALLS)}")
         try:
             arguments = json.loads(self.body or b"{}")
             self.authorize(parts[0], arguments)

@@ -69,7 +69,7 @@ def describe(config: Fields, instances: int) -> Fields:
 
 def get_pending_reason(scheduler: Scheduler, query: Fields) -> Answer:
     if query.get("statuses"):
-        raise Refused("This query takes no statuses, because waiting tasks are always PENDING")
+        raise Refused("This query does not accept statuses: it only applies to PENDING tasks")
     waiting = [t["assignedTask"]["taskId"] for t in find(scheduler, {**query, "statuses": ["PENDING"]})]
     reasons = [{"taskId": name, "reason": scheduler.reasons.get(name, "")} for name in waiting]
     return {"getPendingReasonResult": {"reasons": reasons}}
@@ -97,7 +97,7 @@ def accept(description: Fields) -> Fields:
     config = configs.accept(description["taskConfig"])
     if "key" not in description or description["key"] != config.get("job"):
         raise Refused(
-            f"A job and its tasks need the same key: {description.get('key')!r:.250}, {config.get('job')!r:.250}"
+            f"The job key {description.get('key')!r:.250} does not match the key in taskConfig {config.get('job')!r:.250}"
         )
     return {"owner": description["owner"], **config} if "owner" in description else config
 
@@ -205,7 +205,7 @@ def perform_backup(scheduler: Scheduler) -> Answer:
 
 def prune_tasks(scheduler: Scheduler, query: Fields) -> Answer:
     if {*(query.get("statuses") or ())} - {*TERMINAL}:
-        raise Refused(f"Only tasks that have ended can be deleted: {', '.join(TERMINAL)}")
+        raise Refused(f"Only tasks in a terminal state can be pruned: {', '.join(TERMINAL)}")
     for task in find(scheduler, {**query, "statuses": query.get("statuses") or TERMINAL}):
         scheduler.forget(task)
     return None
@@ -251,7 +251,9 @@ ADMIN: dict[str, Call] = {
 }
 TABLE = READING | CHANGING | ADMIN
 UNLOCKED = ("createJob",)  # takes the lock itself, and only for moments
-BESIDE = {"getQuota": "The embedded scheduler has no quotas"}  # what is said with an answer that is empty for a reason
+BESIDE = {
+    "getQuota": "The embedded scheduler does not support quotas"
+}  # what is said with an answer that is empty for a reason
 
 
 def brought(arguments: Fields) -> Fields:

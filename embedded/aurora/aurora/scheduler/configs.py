@@ -51,25 +51,25 @@ def accept(config: Config) -> Config:
     executor, tier = (config.get("executorConfig") or {}).get("name"), config.get("tier", DEFAULT_TIER)
     asked = {
         "Docker containers": "docker" in container,
-        "images of containers": (container.get("mesos") or {}).get("image"),
-        "volumes of containers": (container.get("mesos") or {}).get("volumes"),
+        "container images": (container.get("mesos") or {}).get("image"),
+        "container volumes": (container.get("mesos") or {}).get("volumes"),
         "mesosFetcherUris": config.get("mesosFetcherUris"),
         "GPUs": any(resource.get("numGpus") for resource in resources),
-        "addresses as resources (ipAddr)": any(resource.get("ipAddr") for resource in resources),
+        "IP address resources (ipAddr)": any(resource.get("ipAddr") for resource in resources),
         f"the executor {executor}": executor not in (None, "AuroraExecutor"),
     }
     if refused := [name for name, wanted in asked.items() if wanted]:
         raise Refused(f"Not supported by the embedded scheduler: {', '.join(refused)}")
     if tier not in TIERS:
-        raise Refused(f"Unknown tier {tier!r}: there are {', '.join(TIERS)}")
+        raise Refused(f"Unknown tier {tier!r}; valid tiers: {', '.join(TIERS)}")
     return {**NEEDED, **config, AS_AURORA: True}
 
 
 def notes(config: Config) -> str | None:
     """Return a sentence about what is taken and has no effect, where there is any."""
     unused = [name for name in WITHOUT_EFFECT if config.get(name)]
-    unused += ["the tier revocable"] if config.get("tier") == "revocable" else []
-    return f"No effect in the embedded scheduler: {', '.join(unused)}" if unused else None
+    unused += ["the revocable tier"] if config.get("tier") == "revocable" else []
+    return f"Ignored by the embedded scheduler: {', '.join(unused)}" if unused else None
 
 
 # --- whether two of them mean the same -------------------------------------------------------------------------------

@@ -8,8 +8,8 @@ from typing import Any
 
 # What a shell ends with that cannot start the executor.
 REASONS = {
-    126: "The agent cannot run it. Check that the file system of the agent's work_dir is not mounted with noexec.",
-    127: "A program is missing on the agent, such as python3.",
+    126: "The agent cannot execute it. Check that the file system containing the agent's work_dir is not mounted with noexec.",
+    127: "A required program, such as python3, is missing on the agent.",
 }
 
 
@@ -21,5 +21,5 @@ def explain(task: dict[str, Any] | None, status: dict[str, Any], ended: int | No
     code = None if ended is None else os.waitstatus_to_exitcode(ended)
     found = "" if code is None else f" with exit code {code}" if code >= 0 else f" by signal {-code}"
     host = task["assignedTask"].get("slaveHost")
-    more = REASONS.get(code or 0, f"The file stderr beside its sandbox on {host} may say why.")
+    more = REASONS.get(code or 0, f"See the stderr file next to the task's sandbox on {host} for details.")
     return f"Executor terminated{found} before it could run the task. {more}"

@@ -23,14 +23,14 @@ def matching(pattern):
 # type -> (converter that fails on a malformed value, what the value must be)
 TYPES = {
     "boolean": (lambda text: {"true": True, "false": False}[text], "true or false"),
-    "data": (lambda text: amount(text, MEGABYTES), "a number with KB, MB, GB or TB and no space"),
-    "duration": (lambda text: amount(text, SECONDS), "a number with ms, secs, mins, hrs or days and no space"),
+    "data": (lambda text: amount(text, MEGABYTES), "a number followed by KB, MB, GB or TB, with no space"),
+    "duration": (lambda text: amount(text, SECONDS), "a number followed by ms, secs, mins, hrs or days, with no space"),
     "float": (lambda text: float(matching(r"\d+(\.\d+)?")(text)), "a number"),
     "integer": (int, "an integer"),
     "list": (lambda text: [part for part in text.split(",") if part], ""),
-    "path": (matching(r"(/[^/\s]+)+"), "an absolute path without a / at its end"),
+    "path": (matching(r"(/[^/\s]+)+"), "an absolute path without a trailing slash"),
     "regex": (re.compile, "a regular expression"),
-    "servers": (matching(r"[^\s:/,]+:\d{1,5}(,[^\s:/,]+:\d{1,5})*"), "a list host:port,host:port"),
+    "servers": (matching(r"[^\s:/,]+:\d{1,5}(,[^\s:/,]+:\d{1,5})*"), "a comma-separated list of host:port"),
     "string": (str, ""),
 }
 
@@ -46,7 +46,7 @@ def expand(argv):
             try:
                 lines = read_text(word[1:]).splitlines()
             except (OSError, ValueError) as error:
-                raise FlagError(f"{word} cannot be read: {error}") from None
+                raise FlagError(f"cannot read {word}: {error}") from None
             yield from (line for line in lines if line.strip() and not line.lstrip().startswith("#"))
         else:
             yield word
@@ -60,7 +60,9 @@ def parse(argv, specs=None):
         if not word.startswith("-") or name not in specs:
             problems.append(f"unknown flag {word.partition('=')[0]}")
         elif not equals or name in given:
-            problems.append(f"-{name} is given twice" if equals else f"-{name} needs a value: -{name}=VALUE")
+            problems.append(
+                f"-{name} is specified more than once" if equals else f"-{name} requires a value: -{name}=VALUE"
+            )
         else:
             given[name] = text
     for name, spec in specs.items():

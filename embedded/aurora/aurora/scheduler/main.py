@@ -65,7 +65,7 @@ class Program:
     def run(self):
         options = self.flags
         threading.Thread(target=self.server.serve_forever, daemon=True).start()
-        log.info("version %s, at %s", VERSION, self.url)
+        log.info("version %s, serving at %s", VERSION, self.url)
         self.state = "PREPARING_STORAGE"
         hosts = options.zk_endpoints + (options.zk_chroot_path or "")
         self.zk = zookeeper.connect(hosts, options.zk_digest_credentials, options.zk_session_timeout)
@@ -82,7 +82,7 @@ class Program:
         self.zk.create(f"{group}/leader_", leads, ephemeral=True, sequence=True, makepath=True)
         store.claim(self.zk, options.serverset_path, self.zk.default_acl)
         saved = store.Store(self.zk, group)
-        log.info("elected leader of %d tasks", len(saved.tasks))
+        log.info("elected leader; loaded %d tasks", len(saved.tasks))
         scheduler = Scheduler(options, saved, self.leave, self.host, f"{self.url}/scheduler", self.credentials)
         threading.Thread(target=scheduler.run_driver, args=[self.master_finder()], daemon=True).start()
         if not scheduler.registered.wait(options.max_registration_delay):
@@ -96,7 +96,7 @@ class Program:
             with scheduler.changing():
                 scheduler.tick()
             time.sleep(0.5)
-        self.leave("led for -max_leading_duration; another scheduler takes over")
+        self.leave("-max_leading_duration reached; giving up leadership")
 
     def master_finder(self):
         """A function that says where the leading Mesos master is."""
@@ -110,7 +110,7 @@ class Program:
             try:
                 return "{ip}:{port}".format_map(zookeeper.first(zk, path, "json.info_")["address"])
             except (KazooException, KeyError, TypeError) as error:  # no ZooKeeper, no master, or not one of Mesos'
-                log.warning("no Mesos master is found at %s: %r", path, error)
+                log.warning("no Mesos master found at %s: %r", path, error)
                 return None
 
         return find
@@ -121,8 +121,8 @@ def check_log(path, begun=False):
         subprocess.run(["mesos-log", "initialize", f"--path={path}"], capture_output=True, check=False)
     if not store.replica_voting(path):
         raise flags.FlagError(
-            f"The replicated log in {path} is not initialised, or not readable. Once per new cluster, before the first "
-            f"start, run as the scheduler's user: mesos-log initialize --path={path}"
+            f"The replicated log in {path} is not initialised or not readable. Before starting a new cluster for the first "
+            f"time, run this once as the scheduler's user: mesos-log initialize --path={path}"
         )
 
 
@@ -141,12 +141,14 @@ def main():
     for note in notes:
         log.warning("%s", note)
     for number in (signal.SIGTERM, signal.SIGINT):
-        signal.signal(number, lambda *_: program.leave("asked to", 0))
+        signal.signal(number, lambda *_: program.leave("received a shutdown signal", 0))
 
     def crash(error):
         """In doubt, start again from what is in ZooKeeper."""
         log.error("cannot continue", exc_info=error.exc_value)
-        hint = "; ZooKeeper's nodes belong to other -zk_digest_credentials" * isinstance(error.exc_value, NoAuthError)
+        hint = "; the znodes were created with different -zk_digest_credentials" * isinstance(
+            error.exc_value, NoAuthError
+        )
         program.leave(f"{error.exc_value!r}{hint}")
 
     threading.excepthook = crash

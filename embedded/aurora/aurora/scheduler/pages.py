@@ -10,7 +10,7 @@ from .configs import AS_AURORA
 from .tasks import MALFORMED, job_of, path_of
 
 COLUMNS = {"Pending": ("PENDING",), "Throttled": ("THROTTLED",), "Starting": ("ASSIGNED", "STARTING")}
-COLUMNS |= {"Running": ("RUNNING",), "Ending": ("KILLING", "RESTARTING", "DRAINING")}
+COLUMNS |= {"Running": ("RUNNING",), "Stopping": ("KILLING", "RESTARTING", "DRAINING")}
 COLUMNS |= {"Failed": ("FAILED", "LOST"), "Ended": ("FINISHED", "KILLED")}  # of the lists of roles and jobs
 
 
@@ -55,8 +55,8 @@ def facts(config):
         shown["executorConfig"] = data = json.loads(data)
         commands = [[f"Process {process['name']}", process.pop("cmdline")] for process in data["task"]["processes"]]
     except MALFORMED:
-        commands = [["Executor's data", str(data)]]
-    return [*commands, ["All else", json.dumps(shown, indent=1)]]
+        commands = [["Executor data", str(data)]]
+    return [*commands, ["Other settings", json.dumps(shown, indent=1)]]
 
 
 def agents(scheduler):

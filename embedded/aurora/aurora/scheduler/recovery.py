@@ -23,7 +23,7 @@ def read(path):
     """A backup, each entry of it checked."""
     saved = json.loads(Path(path).read_text())
     if not isinstance(saved, dict) or not {"frameworkId", "tasks"} <= {*saved}:
-        raise Refused("it is not a backup of the embedded scheduler")
+        raise Refused("not a backup of the embedded scheduler")
     check_shape(saved["frameworkId"] or "", str, "frameworkId")
     for table, check in store.TABLES.items():
         for name, value in saved.setdefault(table, {}).items():
@@ -36,22 +36,24 @@ def read(path):
 
 def restore(options):
     if (getattr(options, "from"), options.to) != ("BACKUP", "LOG"):
-        raise Refused("only -from BACKUP -to LOG is supported; `aurora-admin scheduler_backup_now` makes a backup")
+        raise Refused(
+            "only -from BACKUP -to LOG is supported; to create a backup, run `aurora-admin scheduler_backup_now`"
+        )
     main.check_log(options.native_log_file_path)
     try:
         saved = read(options.backup)
     except (OSError, Refused, *MALFORMED) as error:
-        raise Refused(f"-backup={options.backup} cannot be used: {error}") from None
+        raise Refused(f"cannot use -backup={options.backup}: {error}") from None
     hosts = options.zk_endpoints + (options.zk_chroot_path or "")
     zk, root = zookeeper.connect(hosts, options.zk_digest_credentials, wait=10), options.native_log_zk_group_path
     if leader := zookeeper.first(zk, root, "leader_"):
-        raise Refused(f"{leader['host']} leads at {root}: stop all schedulers first")
+        raise Refused(f"{leader['host']} is still the leader at {root}: stop all schedulers first")
     present = store.Store(zk, root)
     if present.framework_id or any(present.tables.values()):
         kept = Path(f"{options.backup}.replaced-{time.strftime('%Y-%m-%d-%H-%M-%S')}")
         kept.touch(0o640)
         kept.write_text(json.dumps(present.dump()))
-        print(f"The former state is in {kept}")
+        print(f"Saved the previous state to {kept}")
     for table, entries in present.tables.items():
         for name in {*entries} - {*saved[table]}:
             present.delete(name, table)

@@ -32,13 +32,15 @@ def credentials(options):
         given = properties(path)
         principal, secret = (given[f"aurora_authentication_{part}"] for part in ("principal", "secret"))
         if {":", "\\"} & {*principal, *secret}:
-            raise ValueError("Mesos splits principal and secret at a colon, and a backslash is not supported here")
+            raise ValueError(
+                "the principal and secret must not contain a colon (Mesos uses it as a separator) or a backslash"
+            )
         if not (principal + secret).isascii():
-            raise ValueError("Mesos accepts only letters without accents")
+            raise ValueError("Mesos only accepts ASCII characters in the principal and secret")
         return principal, secret
     except (KeyError, OSError, ValueError) as error:
-        what = f"it has no {error}" if isinstance(error, KeyError) else error
-        raise FlagError(f"-framework_authentication_file={path} cannot be used: {what}") from None
+        what = f"missing property {error}" if isinstance(error, KeyError) else error
+        raise FlagError(f"cannot use -framework_authentication_file={path}: {what}") from None
 
 
 def words(text):
@@ -50,9 +52,11 @@ def realm(options):
     """Who may do what, where that is asked for."""
     asked, path = options.http_authentication_mechanism == "BASIC", options.shiro_ini_path
     if asked and not path:
-        raise FlagError("-http_authentication_mechanism=BASIC needs -shiro_ini_path=FILE, with its users")
+        raise FlagError("-http_authentication_mechanism=BASIC requires -shiro_ini_path=FILE to define the users")
     if path and not asked:
-        log.warning("everybody has full access: -shiro_ini_path needs -http_authentication_mechanism=BASIC")
+        log.warning(
+            "everyone has full access: -shiro_ini_path has no effect without -http_authentication_mechanism=BASIC"
+        )
     return Realm(path) if asked else None
 
 
@@ -67,13 +71,13 @@ class Realm:
             if more := [name for name in parser.sections() if name not in ("users", "roles")]:
                 raise ValueError(f"Aurora supports only [users] and [roles], not [{'], ['.join(more)}]")
             if "users" not in parser.sections():
-                raise ValueError("it has no [users]")
+                raise ValueError("missing [users] section")
             users, roles = ({name: words(text) for name, text in parser[part].items()} for part in ("users", "roles"))
             self.passwords = {name: known[0].encode() for name, known in users.items()}
         except (LookupError, OSError, ValueError, configparser.Error) as error:
             shown = isinstance(error, (OSError, ValueError))  # of others the text may have a password
-            what = error if shown else "its lines must be NAME = PASSWORD, ROLE and ROLE = PERMISSION"
-            raise FlagError(f"-shiro_ini_path={path} cannot be used: {what}") from None
+            what = error if shown else "expected lines of the form 'NAME = PASSWORD, ROLE' or 'ROLE = PERMISSION'"
+            raise FlagError(f"cannot use -shiro_ini_path={path}: {what}") from None
         self.permissions = {name: [p for r in known[1:] for p in roles.get(r, ())] for name, known in users.items()}
 
     def user(self, header):

@@ -55,7 +55,7 @@ def check_shape(value, shape, at):
     """Raises Refused unless value is made as shape says: a type, [shape of items], {name: shape} or {str: shape}."""
     kind = shape if isinstance(shape, type) else type(shape)
     if not isinstance(value, kind) or (kind is int and (isinstance(value, bool) or abs(value) > LARGEST)):
-        raise Refused(f"Malformed {at}: {value!r:.80} instead of {kind.__name__}")
+        raise Refused(f"Malformed {at}: expected {kind.__name__}, got {value!r:.80}")
     for item in value if isinstance(shape, list) else ():
         check_shape(item, shape[0], f"item of {at}")
     for name in (value if str in shape else shape) if isinstance(shape, dict) else ():
@@ -66,7 +66,9 @@ def check_config(config):
     check_shape(config, CONFIG, "task")
     path = path_of(config["job"])  # longer ones make names of directories that agents cannot have
     if {*config["job"]} != {*KEY} or len(path) > 200 or not re.fullmatch(r"[\w.-]+(/[\w.-]+){2}", path, re.ASCII):
-        raise Refused(f"Bad job key {path!r:.250}: letters, digits, '_', '.' and '-' only, at most 200 in all")
+        raise Refused(
+            f"Invalid job key {path!r:.250}: only letters, digits, '_', '.' and '-' are allowed, up to 200 characters in total"
+        )
     check_shape(config.get("maxTaskFailures", 1), int, "maxTaskFailures")
     for item in config["constraints"]:
         check_shape(item["constraint"], LIMIT if "limit" in item["constraint"] else VALUE, f"constraint {item['name']}")
@@ -77,14 +79,14 @@ def check_config(config):
             amounts.setdefault(name, value)
     for name in ("numCpus", "ramMb", "diskMb"):
         if not SMALLEST <= (amount := amounts.get(name, 0)) < math.inf:
-            raise Refused(f"{name} is {amount}; a task needs at least {SMALLEST}, and a finite number")
+            raise Refused(f"{name} must be a finite number of at least {SMALLEST}, got {amount}")
 
 
 def check_task(task, name):
     """One as it was stored under this name."""
     check_shape(task, TASK | {field: OPTIONAL[field] for field in OPTIONAL if task.get(field) is not None}, "")
     if task["status"] not in ACTIVE + TERMINAL or not task["taskEvents"] or task["assignedTask"]["taskId"] != name:
-        raise Refused("its state, its events or its name are not those of a task")
+        raise Refused("the task record has an invalid status, event list or ID")
     if task["status"] in LAUNCHED:
         check_shape(task["assignedTask"].get("slaveId"), str, "slaveId")
     check_config(task["assignedTask"]["task"])

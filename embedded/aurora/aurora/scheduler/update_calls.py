@@ -33,7 +33,9 @@ def numbers(spans: list[Fields], most: int) -> list[int]:
     ends = [(span.get("first", 0), span.get("last", 0)) for span in spans]
     for first, last in ends:
         if not 0 <= first <= last < most:
-            raise Refused(f"updateOnlyTheseInstances: {first} to {last} is not a range of instances below {most}")
+            raise Refused(
+                f"updateOnlyTheseInstances: invalid range {first} to {last} (instance IDs must be in ascending order, from 0 to {most - 1})"
+            )
     return sorted({i for first, last in ends for i in range(first, last + 1)})
 
 
@@ -57,7 +59,7 @@ def settings_of(given: Fields) -> Fields:
     ((kind, how),) = strategy.items()
     sizes = how.get("groupSizes", [how.get("groupSize", 0)])
     if min(sizes, default=0) < 1:
-        raise Refused(f"{kind}: the size of a group must be above 0")
+        raise Refused(f"{kind}: the group size must be greater than 0")
     kept = {
         "batch_size": sizes[0],
         "watch_secs": -(-given.get("minWaitInInstanceRunningMs", 0) // 1000),
@@ -185,7 +187,7 @@ def get_details(scheduler: Scheduler, key: Fields | None = None, query: Fields |
     if query is not None:
         return {"getJobUpdateDetailsResult": {"detailsList": found}}
     if not found:
-        raise Refused(f"No update {key and key.get('id')} is known; the last one of each job is kept")
+        raise Refused(f"Update {key and key.get('id')} not found; only the latest update of each job is kept")
     return {"getJobUpdateDetailsResult": {"details": found[0]}}
 
 
@@ -217,9 +219,7 @@ def start(scheduler: Scheduler, request: Fields, message: str | None = None) -> 
     most = description["instanceCount"] - 1  # an update of which all instances fail has failed
     description["settings"] = {**settings, "max_total_failures": min(settings["max_total_failures"], most)}
     if strangers := {*(only or ())} - {*scheduler.updates.configs(key)} - {*range(description["instanceCount"])}:
-        raise Refused(
-            f"The job does not have these instances, and the update does not add them: {sorted(strangers)!s:.200}"
-        )
+        raise Refused(f"These instances do not exist and would not be added by the update: {sorted(strangers)!s:.200}")
     try:
         started = scheduler.updates.start(description, only, message, trim=True)
     except Updating as error:  # others' clients go on with the one in progress
@@ -235,10 +235,10 @@ def current(scheduler: Scheduler, key: Fields) -> Fields:
 def change(verb: str) -> Call:
     def call(scheduler: Scheduler, key: Fields, message: str | None = None) -> Answer:
         if not (found := find(scheduler, {"key": key})):
-            raise Refused(f"No update {key.get('id')} of {path_of(key['job'])} is known")
+            raise Refused(f"Update {key.get('id')} not found for job {path_of(key['job'])}")
         status, reached = found[0]["status"], {*CHANGES[verb].values()}
         if status in reached or (verb == "abort" and status not in GOING):  # somebody asks again
-            return f"The update is {status} already."
+            return f"The update is already {status}."
         scheduler.updates.change(verb, key["job"], message)
         return None
 

@@ -28,7 +28,7 @@ UPDATE |= {"instances": [int], "remove": [int], "done": [int], "events": [{"time
 def check(update, path):
     check_shape(update, UPDATE, "update")
     if path != path_of(update["job"]) or update["status"] not in GOING + ENDS or not update["events"]:
-        raise Refused("its job, its status or its events are not those of an update")
+        raise Refused("the update record has an invalid job key, status or event list")
 
 
 def progress(tasks, target, update, age):
@@ -67,7 +67,9 @@ class Updates:
         if path_of(key) in self.scheduler.creating:
             raise Refused(f"Job {path_of(key)} is still being created")
         if update and update["status"] in GOING:
-            raise Updating(f"Job {path_of(key)} is being updated; wait for update {update['id']} or abort it")
+            raise Updating(
+                f"Job {path_of(key)} is being updated; wait for update {update['id']} to finish, or abort it"
+            )
 
     def configs(self, key):
         """{active instance: its configuration}, without those that are being killed."""
@@ -80,7 +82,9 @@ class Updates:
         self.refuse_during(key)
         old = self.configs(key)
         if instance not in old or count < 1:
-            raise Refused(f"Instance {instance} of {path_of(key)} is not active, or {count} is not above 0")
+            raise Refused(
+                f"Instance {instance} of {path_of(key)} must be active, and the count ({count}) must be greater than 0"
+            )
         self.scheduler.check(old[instance], len(old) + count)
         last = max(task["assignedTask"]["instanceId"] for task in self.scheduler.tasks(*ACTIVE, job=key))
         new = [*range(last + 1, last + 1 + count)]
@@ -110,9 +114,9 @@ class Updates:
         if not config["isService"]:
             raise Refused("Updates are not supported for non-service tasks.")
         if settings["batch_size"] < 1 or min(settings[name] for name in SETTINGS) < 0:
-            raise Refused("update_config: batch_size must be above 0, and no other number below it")
+            raise Refused("update_config: batch_size must be greater than 0, and the other values must not be negative")
         if settings["max_total_failures"] >= description["instanceCount"]:
-            raise Refused("update_config: max_total_failures must be below the number of instances")
+            raise Refused("update_config: max_total_failures must be less than the number of instances")
         touched = sorted([*change["add"], *change["remove"], *(i for group, _old in change["update"] for i in group)])
         if not touched:
             return None
@@ -132,13 +136,15 @@ class Updates:
         except Refused as error:  # it has become too large
             if status in GOING:
                 raise
-            log.error("deleted, because it could not end otherwise: update %s: %s", update["id"], error)
+            log.error("deleting update %s because its final state could not be stored: %s", update["id"], error)
             self.store.delete(path, "updates")
 
     def change(self, verb, key, message=None):
         update = self.known.get(path_of(key), {"status": "unknown"})
         if update["status"] not in CHANGES[verb]:
-            raise Refused(f"The update of {path_of(key)} is {update['status']}, which does not let it {verb}")
+            raise Refused(
+                f"Cannot {verb.replace('rollback', 'roll back')} the update of {path_of(key)}: its status is {update['status']}"
+            )
         self.to(update | ({"done": []} if verb == "rollback" else {}), CHANGES[verb][update["status"]], message)
 
     def tick(self):
@@ -146,7 +152,7 @@ class Updates:
             try:
                 self.advance(update, update["status"] == "ROLLING_BACK")
             except Exception as error:
-                log.exception("update %s cannot go on", update["id"])
+                log.exception("update %s cannot continue", update["id"])
                 self.to(update, "ERROR", error)
 
     def advance(self, update, back):
@@ -175,7 +181,7 @@ class Updates:
             size, part = batch(settings, over)
             free = 0 if found["changes"] else size - part
             if free == size and over != update.get("paused", 0) and settings.get("pauses") and not back:
-                return self.to({**update, "paused": over}, "ROLL_FORWARD_PAUSED", "a batch is over")
+                return self.to({**update, "paused": over}, "ROLL_FORWARD_PAUSED", "batch completed")
         for i in found["waits"][: max(0, free)]:
             if active := next((task for task in tasks[i] if task["status"] in ACTIVE), None):
                 self.scheduler.stop_task(active, "KILLING")

@@ -85,7 +85,7 @@ adjusted, *groups = calm.output().split()
 expected = {
     "hog": (hog_end, ("TASK_FAILED", "The task used more than 64 MB of memory.")),
     "crowd": (crowd_end[0], "TASK_FAILED"),
-    "why": ("was refused more than 60 threads" in crowd_end[1], True),
+    "why": ("reached its limit of 60 threads" in crowd_end[1], True),
     "their neighbour": (calm_end, ("TASK_FINISHED", "Task finished.")),
     "the neighbour's cgroups": (groups, ["1:name=other:/", "0::/mesos.slice/thermos-calm.scope"]),
     "who is ended first": (adjusted, "0"),

@@ -17,7 +17,7 @@ async function refresh() {
     }
     error.hidden = true;
   } catch (problem) {
-    error.textContent = "Not up to date: " + problem.message;
+    error.textContent = "Failed to refresh: " + problem.message;
     error.hidden = false;
   }
   if (box) filter();
