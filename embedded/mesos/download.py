@@ -51,7 +51,7 @@ def find_pip(scratch: str) -> list[str]:
     if importlib.util.find_spec("ensurepip"):
         subprocess.run([sys.executable, "-m", "venv", scratch], check=True)
         return [os.path.join(scratch, "bin", "python"), "-m", "pip"]
-    raise DownloadError("pip is missing: install python3-pip (or python3-venv)")
+    raise DownloadError("pip not found: install python3-pip (or python3-venv)")
 
 
 def pip_settings(pip: list[str]) -> dict[str, str]:
@@ -143,13 +143,13 @@ def fetch(project: str, name: str, expected: str, directory: str) -> str:
     """The path of the verified file in directory, downloaded if it is not there yet."""
     path = os.path.join(directory, name)
     if os.path.exists(path):
-        check(path, expected, "Remove the file to have it downloaded again.")
+        check(path, expected, "Delete the file to download it again.")
         return path
     try:
         os.makedirs(directory, exist_ok=True)
         scratch = tempfile.mkdtemp(prefix=".download-", dir=directory)
     except OSError as error:
-        raise DownloadError(f"{directory}: {error.strerror}; name a directory of your own with --downloads") from None
+        raise DownloadError(f"{directory}: {error.strerror}; specify a writable directory with --downloads") from None
     try:
         settings = pip_settings(find_pip(os.path.join(scratch, "venv")))
         normalized = re.sub(r"[-_.]+", "-", project).lower()
@@ -162,7 +162,7 @@ def fetch(project: str, name: str, expected: str, directory: str) -> str:
             try:
                 url = index.find(page, name)
                 if url is None:
-                    tried.append(f"{without_password(page)}: does not list it")
+                    tried.append(f"{without_password(page)}: file not listed")
                     continue
                 part = os.path.join(scratch, name)
                 print(f"downloading {without_password(url)}", flush=True)
@@ -171,15 +171,13 @@ def fetch(project: str, name: str, expected: str, directory: str) -> str:
             except (OSError, ValueError) as error:
                 tried.append(f"{without_password(page)}: {error}")
                 continue
-            check(
-                part, expected, f"It came from {without_password(url)}: the index serves another file than the pinned."
-            )
+            check(part, expected, f"The file downloaded from {without_password(url)} differs from the pinned file.")
             os.replace(part, path)
             return path
     finally:
         shutil.rmtree(scratch)
     raise DownloadError(
-        f"{name} was not found where pip looks:\n  "
+        f"{name} was not found in any of pip's package sources:\n  "
         + "\n  ".join(tried or ["(pip has no index configured)"])
-        + f"\nSet PIP_INDEX_URL to an index that carries {project}, or put the file into {directory} yourself."
+        + f"\nSet PIP_INDEX_URL to an index that provides {project}, or copy the file to {directory} manually."
     )

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Prints the flags that mesos-master or mesos-agent knows, aliases included, as the YAML list that preflight reads.
+"""Prints the flags that mesos-master or mesos-agent accepts, including aliases, as the YAML list that preflight reads.
 
-usage: flags.py PROGRAM DAEMON > plugins/plugin_utils/_preflight/flags/DAEMON.yml, where the daemon is mesos_master or mesos_slave
+usage: flags.py PROGRAM DAEMON > plugins/plugin_utils/_preflight/flags/DAEMON.yml, where DAEMON is mesos_master or mesos_slave
 """
 
 from __future__ import annotations

@@ -44,7 +44,7 @@ def openssl_symbols(undefined: str) -> dict[str, list[str]]:
     for name, version in re.findall(r"(\w+)@(OPENSSL_[\d.]+)", undefined):
         versions.setdefault(version, []).append(name)
     if not versions:
-        raise LibraryError("the library asks for no OpenSSL 1.0 function")
+        raise LibraryError("the library does not import any OpenSSL 1.0 functions")
     return versions
 
 

@@ -19,7 +19,7 @@ def run(*command: str | os.PathLike) -> str:
     print("+ " + " ".join(map(str, command)), flush=True)
     result = subprocess.run(command, check=False, stdout=subprocess.PIPE, text=True)
     if result.returncode:
-        raise BuildError(f"{command[0]} failed with status {result.returncode}")
+        raise BuildError(f"{command[0]} failed with exit code {result.returncode}")
     return result.stdout
 
 

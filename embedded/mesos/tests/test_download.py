@@ -100,7 +100,7 @@ def test_another_file_from_the_index_is_refused_and_not_kept(monkeypatch, index,
     monkeypatch.setenv("PIP_INDEX_URL", f"file://{index}")
     with pytest.raises(download.DownloadError) as error:
         fetch(tmp_path)
-    for part in (NAME, SHA256, hashlib.sha256(b"another file").hexdigest(), "serves another file"):
+    for part in (NAME, SHA256, hashlib.sha256(b"another file").hexdigest(), "differs from the pinned file"):
         assert part in str(error.value)
     assert os.listdir(tmp_path / "cache") == []
 
@@ -111,7 +111,7 @@ def test_a_damaged_file_in_the_cache_is_named_with_the_remedy(tmp_path):
     with pytest.raises(download.DownloadError) as error:
         fetch(tmp_path)
     damaged = hashlib.sha256(b"half a fi").hexdigest()
-    for part in (str(tmp_path / "cache" / NAME), SHA256, damaged, "Remove the file"):
+    for part in (str(tmp_path / "cache" / NAME), SHA256, damaged, "Delete the file"):
         assert part in str(error.value)
 
 
