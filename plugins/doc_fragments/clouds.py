@@ -16,7 +16,7 @@ options:
     required: true
   state:
     description:
-      - With V(present), the wanted machines exist and run.
+      - With V(present), the listed machines are created if necessary and started.
       - With V(absent), the machines named in O(machines) are removed. Without O(machines), the whole cluster is removed, with its security group
         and key pair.
       - The key pair is only removed if its name is O(cluster) or C(aurora-cluster-) followed by O(cluster), if its key is O(key_pair.public_key),
@@ -32,7 +32,7 @@ options:
     type: bool
     default: false
   key_pair:
-    description: The ssh key pair that lets a user into the machines.
+    description: The ssh key pair used to log in to the machines.
     type: dict
     suboptions:
       name:
@@ -52,15 +52,15 @@ options:
     description:
       - The security group of the cluster. It is created with exactly the rules that follow from these options, and every machine
         is put into it.
-      - The machines of the group may reach each other, by any protocol and port.
+      - The machines of the group can reach each other on any protocol and port.
     type: dict
     suboptions:
       name:
-        description: Its name in the cloud. A group that this cluster did not make is refused.
+        description: Its name in the cloud. An existing group that does not belong to this cluster is rejected.
         type: str
         required: true
       admin_cidrs:
-        description: The networks whose users may reach O(security_group.admin_ports). Needed when O(state=present).
+        description: The networks (CIDRs) that are allowed to reach O(security_group.admin_ports). Required when O(state=present).
         type: list
         elements: str
       admin_ports:
@@ -69,7 +69,7 @@ options:
         elements: str
         default: ["22"]
       peer_cidrs:
-        description: Let these networks in everywhere, instead of the group itself. Needed in projects.
+        description: Allow traffic to all ports from these networks instead of from the group itself. Required in projects.
         type: list
         elements: str
         default: []
@@ -83,13 +83,13 @@ options:
     default: []
   job_timeout:
     description:
-      - Seconds until all machines must be as wanted. Then the module stops waiting and starts nothing more. Jobs continue in the cloud, and the
+      - Time limit in seconds for all changes. When it expires, the module stops waiting and starts no new jobs. Jobs continue in the cloud, and the
         next run finds their results. For machines that the cloud is already starting, stopping or moving, the module waits half as long.
     type: int
     default: 900
   progress_file:
     description:
-      - A file that gets a line about each wait and its duration, on every change and every 30 seconds.
+      - A file to which progress lines (pending jobs and elapsed time) are appended on every change and every 30 seconds.
       - It is set automatically if the module runs on the controller. The terminal then shows the lines while the task runs.
     type: path
 notes:
@@ -110,32 +110,32 @@ requirements:
 options:
   tags:
     description:
-      - Machines without all of these tags are left out. Instead of a value, a list of values may be given. The machine must have one of them.
+      - Machines without all of these tags are excluded. Instead of a value, a list of values may be given. The machine must have one of them.
     type: dict
     default: {}
   include:
     description:
-      - A JMESPath expression over the machine as the API describes it. Machines for which it is not true are left out.
+      - A JMESPath expression over the machine as the API describes it. Machines for which it is not true are excluded.
     type: str
   exclude:
     description:
-      - A JMESPath expression as in O(include). Machines for which it is true are left out.
+      - A JMESPath expression as in O(include). Machines for which it is true are excluded.
     type: str
   duplicate_names:
     description:
-      - What to do if several machines have one name. With V(keep), the beginning of its id is added to each name, or a number if the machine has
-        no id, and a warning is shown. With V(refuse), duplicate names are an error.
+      - What to do if several machines have the same name. With V(keep), the start of the machine ID is added to each name, or a number if the machine has
+        no ID, and a warning is shown. With V(refuse), duplicate names are an error.
     type: str
     choices: [keep, refuse]
     default: keep
   role_tag:
     description:
-      - The key of the tag with the groups of a machine. Several groups are separated by commas, plus signs or blanks. A hyphen becomes an
+      - The key of the tag with the groups of a machine. Several groups are separated by commas, plus signs or spaces. A hyphen becomes an
         underscore in the group's name.
     type: str
     default: aurora_role
   cluster_group:
-    description: The group that the groups of O(role_tag) are children of.
+    description: The parent group of the groups named in O(role_tag).
     type: str
     default: aurora_cluster
 """

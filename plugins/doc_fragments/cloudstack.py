@@ -22,15 +22,15 @@ options:
     type: str
   config:
     description:
-      - The ini file to read instead of C(~/.cloudstack.ini) and C(./cloudstack.ini). Of these two, the second wins.
+      - The ini file to read instead of C(~/.cloudstack.ini) and C(./cloudstack.ini). If both exist, the second takes precedence.
     type: path
   region:
     description:
-      - The section of the ini file. If it is given, it has to exist. Otherwise it is V(cloudstack), if there is one.
+      - The section of the ini file. If specified, it must exist. By default, the V(cloudstack) section is used if it exists.
     type: str
   timeout:
     description:
-      - Seconds without an answer after which a request counts as failed.
+      - The request timeout in seconds.
       - V(10) by default.
     type: float
   method:
@@ -54,9 +54,9 @@ requirements:
 notes:
   - Each connection setting comes from the first source that has it - the option, the environment variable C(CLOUDSTACK_*), the section O(region)
     of the ini file. The sources can be mixed.
-  - C(CLOUDSTACK_CERT) and C(CLOUDSTACK_CERT_KEY) name a client certificate and its key, C(CLOUDSTACK_POLL_INTERVAL)
-    the seconds between two queries of a job. They are keys of the ini file as well, like all the settings.
-  - After the status 429, the request is sent again at the time that the cloud names. Reads are repeated after network errors, changes are not.
+  - C(CLOUDSTACK_CERT) and C(CLOUDSTACK_CERT_KEY) specify a client certificate and its key. C(CLOUDSTACK_POLL_INTERVAL)
+    sets the job polling interval in seconds. Like all other settings, these can also be set in the ini file.
+  - After HTTP 429, the request is retried after the delay that the API specifies. Reads are retried after network errors; changes are not.
 """
 
     # Only plugins take options from the environment by declaration; a module's options are looked up when it runs.

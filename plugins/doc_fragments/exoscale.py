@@ -23,15 +23,15 @@ options:
     type: str
   timeout:
     description:
-      - Seconds without an answer after which a request counts as failed.
+      - The request timeout in seconds.
       - V(10) by default.
     type: float
 requirements:
   - exoscale >= 0.16.4
 notes:
   - Each connection setting that is not given comes from C(EXOSCALE_API_KEY), C(EXOSCALE_API_SECRET), C(EXOSCALE_API_ENDPOINT) or
-    C(EXOSCALE_API_TIMEOUT). C(EXOSCALE_API_POLL_INTERVAL) holds the seconds between two queries of an operation, V(3) by default.
-  - After the status 429, the request is sent again at the time that the API names. Reads are repeated after network errors, changes are not.
+    C(EXOSCALE_API_TIMEOUT). C(EXOSCALE_API_POLL_INTERVAL) sets the operation polling interval in seconds, V(3) by default.
+  - After HTTP 429, the request is retried after the delay that the API specifies. Reads are retried after network errors; changes are not.
 """
 
     # Only plugins take options from the environment by declaration; a module's options are looked up when it runs.

@@ -11,13 +11,13 @@ version_added: 0.1.0
 author:
   - The aurora.cluster authors (!UNKNOWN)
 description:
-  - Lists every machine the API key can see, and puts each into the groups its tag O(role_tag) names. A cloud with
+  - Lists every machine the API key can see, and adds each machine to the groups named in its O(role_tag) tag. A cloud with
     tagged machines needs no other inventory.
-  - The name of the configuration file has to be C(cloudstack.yml) or end in C(.cloudstack.yml). C(.yaml) will do as well.
-  - The connection options and O(tags) may be templates. They know extra variables and those in C(group_vars/all)
-    beside the file, so that key and secret need to stand in one place only.
-  - A machine that is odd in some way costs a warning and never the other machines. Values from the cloud are text and
-    nothing else, whatever they look like. They are never treated as templates.
+  - The name of the configuration file must be C(cloudstack.yml) or end in C(.cloudstack.yml). The C(.yaml) extension is also accepted.
+  - The connection options and O(tags) may be templates. They can use extra variables and the variables in C(group_vars/all)
+    next to the file, so the key and secret only need to be defined once.
+  - A machine with invalid data causes a warning and does not affect the other machines. Values from the cloud are never
+    treated as templates.
 extends_documentation_fragment:
   - aurora.cluster.cloudstack
   - aurora.cluster.cloudstack.plugin
@@ -35,36 +35,36 @@ options:
   dangerous_no_tls_verify:
     type: raw
   plugin:
-    description: Says that the file is for this plugin.
+    description: Marks the file as a configuration file for this plugin.
     type: str
     required: true
     choices: [aurora.cluster.cloudstack]
   zones:
-    description: Names or ids of zones. Machines of other zones are left out.
+    description: Zone names or IDs. Machines in other zones are excluded.
     type: list
     elements: str
     default: []
   projects:
     description:
-      - Names or ids of projects. Machines outside of these are left out.
-      - V(none) stands for the machines outside of any project, V(all) for these and those of all projects.
+      - Project names or IDs. Machines outside these projects are excluded.
+      - V(none) selects machines that are not in a project. V(all) selects all machines, whether or not they are in a project.
     type: list
     elements: str
     default: [all]
   domain:
-    description: Path, name or id of a domain. Machines outside of it and its subdomains are left out.
+    description: Path, name or ID of a domain. Machines outside this domain and its subdomains are excluded.
     type: str
   account:
     description:
-      - Name of an account, in upper or lower case. Machines of other accounts are left out, and so are those of projects, which have no account.
+      - Account name (case-insensitive). Machines in other accounts are excluded, as are machines in projects, which have no account.
     type: str
   states:
     description:
-      - Machines in another state are left out. With an empty list, none are.
-      - A machine runs while it is V(migrating) to another host.
-      - A machine whose state the cloud does not tell is listed with a warning.
-      - A cluster member that is stopped is still a member. So V(stopped), V(starting) and V(stopping) are in the default where O(tags) has
-        V(aurora_cluster). List them where the members are found in another way.
+      - Machines in any other state are excluded. An empty list selects all states.
+      - A machine keeps running while it is V(migrating) to another host.
+      - A machine for which the cloud reports no state is included with a warning.
+      - A stopped cluster member is still a member, so the default also includes V(stopped), V(starting) and V(stopping) when O(tags) contains
+        V(aurora_cluster). List these states explicitly if you select the members in another way.
     type: list
     elements: str
     choices:
@@ -72,40 +72,39 @@ options:
     default: [running, migrating]
   hostnames:
     description:
-      - What a machine is called in the inventory, the first of these that it has. The id comes last in any case.
+      - Sources for the inventory host name, in order of preference. The machine ID is always the last resort.
       - V(name), V(displayname), V(id), or V(tag:KEY) for the value of a tag.
-      - Names with spaces or punctuation are ignored, and so are C(localhost), C(all) and C(ungrouped).
+      - Names with spaces or punctuation are ignored, as are C(localhost), C(all) and C(ungrouped).
     type: list
     elements: str
     default: [name]
   ansible_host:
     description:
-      - Which address becomes C(ansible_host), the one the controller reaches the machine by. The first of these that the
-        machine has.
-      - V(default) is the IPv4 address of the default network card, V(network:NAME) that of the card in the network of
-        this name or id.
-      - V(public) is the public IPv4 address the machine has by static NAT.
+      - Sources for C(ansible_host), the address that the controller uses to reach the machine, in order of preference.
+      - V(default) is the IPv4 address of the default NIC. V(network:NAME) is the IPv4 address of the NIC in the network with
+        that name or ID.
+      - V(public) is the machine's static NAT public IPv4 address.
       - V(port_forward) is the public address that forwards a port to port 22 of the machine. That port becomes C(ansible_port).
-        V(port_forward:PORT) is for another port of the machine. This costs another API call.
-      - V(ipv6) is an IPv6 address of the machine, its default network card before others, V(ipv6:NAME) that of the card in
-        a network.
-      - A machine without any of them costs a warning and has no C(ansible_host).
+        V(port_forward:PORT) is for another port of the machine. This requires an extra API call.
+      - V(ipv6) is an IPv6 address of the machine, preferably on its default NIC. V(ipv6:NAME) is the IPv6 address of the NIC in
+        the named network.
+      - A machine with none of these addresses causes a warning and has no C(ansible_host).
     type: list
     elements: str
     default: [public, default, ipv6]
   cluster_address:
     description:
-      - Which address becomes C(cluster_address), the one the other machines reach this one by. Takes what
-        O(ansible_host) takes.
+      - Sources for C(cluster_address), the address that other machines use to reach the machine. Accepts the same values as
+        O(ansible_host).
     type: list
     elements: str
     default: [default, ipv6]
   hostvars_prefix:
-    description: What the names of the variables begin with.
+    description: The prefix for host variable names.
     type: str
     default: cloudstack_
   group:
-    description: The group all the machines are in.
+    description: The group that contains all the machines.
     type: str
     default: cloudstack
 """
@@ -190,7 +189,7 @@ class InventoryModule(CloudInventory):
     def ask(self, warn):
         cloud = from_options(self._connection, self.display.vv, warn=warn)
         data = fetch(cloud, self._query)
-        self.display.vv(f"{cloud.settings}: {len(data['machines'])} machines in {cloud.calls} calls")
+        self.display.vv(f"{cloud.settings}: {len(data['machines'])} machines found in {cloud.calls} API calls")
         return data, not cloud.short
 
     def rows(self, data):

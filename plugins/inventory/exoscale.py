@@ -11,16 +11,16 @@ version_added: 0.2.0
 author:
   - The aurora.cluster authors (!UNKNOWN)
 description:
-  - Lists every machine the API key can see, through Exoscale's API v2, and puts each into the groups its label O(role_tag) names. What
-    the options call a tag is a label at Exoscale.
-  - The name of the configuration file has to be C(exoscale.yml) or end in C(.exoscale.yml). C(.yaml) will do as well.
-  - The connection options and O(tags) may be templates. They know extra variables and those in C(group_vars/all)
-    beside the file, so that key and secret need to stand in one place only.
-  - C(ansible_user) is the default user of the machine's template. O(compose) can say another.
-  - A machine that is odd in some way costs a warning and never the other machines. Values from the cloud are text and
-    nothing else, whatever they look like. They are never treated as templates.
-  - It takes one request for the zones, one for each zone, and, where machines are found, one for each template and instance type among
-    them, one for the names of security groups, and one for each zone in which machines have private networks.
+  - Lists every machine the API key can see, through Exoscale's API v2, and adds each machine to the groups named in its O(role_tag) label.
+    The options use the term tag for Exoscale labels.
+  - The name of the configuration file must be C(exoscale.yml) or end in C(.exoscale.yml). The C(.yaml) extension is also accepted.
+  - The connection options and O(tags) may be templates. They can use extra variables and the variables in C(group_vars/all)
+    next to the file, so the key and secret only need to be defined once.
+  - C(ansible_user) is the default user of the machine's template. Use O(compose) to override it.
+  - A machine with invalid data causes a warning and does not affect the other machines. Values from the cloud are never
+    treated as templates.
+  - The plugin sends one request for the zone list and one per zone. If it finds machines, it also sends one per template and instance type in
+    use, one for the security group names, and one for each zone in which machines have private networks.
 extends_documentation_fragment:
   - aurora.cluster.exoscale
   - aurora.cluster.exoscale.plugin
@@ -29,59 +29,58 @@ extends_documentation_fragment:
   - ansible.builtin.inventory_cache
 options:
   plugin:
-    description: Says that the file is for this plugin.
+    description: Marks the file as a configuration file for this plugin.
     type: str
     required: true
     choices: [aurora.cluster.exoscale]
   zones:
     description:
-      - Names of zones. Machines of other zones are left out, and those zones are not asked. All zones are, with an empty list.
+      - Names of the zones to query. An empty list selects all zones.
     type: list
     elements: str
     default: []
   states:
     description:
-      - Machines in another state are left out. With an empty list, none are.
-      - A machine runs while it is V(migrating) to another host.
-      - A machine whose state the cloud does not tell is listed with a warning.
-      - A cluster member that is stopped is still a member. So V(stopped), V(starting) and V(stopping) are in the default where O(tags) has
-        V(aurora_cluster). List them where the members are found in another way.
+      - Machines in any other state are excluded. An empty list selects all states.
+      - A machine keeps running while it is V(migrating) to another host.
+      - A machine for which the cloud reports no state is included with a warning.
+      - A stopped cluster member is still a member, so the default also includes V(stopped), V(starting) and V(stopping) when O(tags) contains
+        V(aurora_cluster). List these states explicitly if you select the members in another way.
     type: list
     elements: str
     choices: [running, stopped, starting, stopping, migrating, error, destroying, destroyed, expunging]
     default: [running, migrating]
   hostnames:
     description:
-      - What a machine is called in the inventory, the first of these that it has. The id comes last in any case.
+      - Sources for the inventory host name, in order of preference. The machine ID is always the last resort.
       - V(name), V(id), or V(tag:KEY) for the value of a label.
-      - Names with spaces or punctuation are ignored, and so are C(localhost), C(all) and C(ungrouped).
+      - Names with spaces or punctuation are ignored, as are C(localhost), C(all) and C(ungrouped).
     type: list
     elements: str
     default: [name]
   ansible_host:
     description:
-      - Which address becomes C(ansible_host), the one the controller reaches the machine by. The first of these that the
-        machine has.
+      - Sources for C(ansible_host), the address that the controller uses to reach the machine, in order of preference.
       - V(public) is its public IPv4 address, V(ipv6) its public IPv6 address.
-      - V(private) is the first address that a private network leases to it, V(network:NAME) that of the private network of this name or
-        id. A network that is not managed by Exoscale leases none.
-      - A machine without any of them costs a warning and has no C(ansible_host).
+      - V(private) is the first address that a private network leases to it. V(network:NAME) is its address in the private network with that name or
+        ID. Unmanaged networks do not lease addresses.
+      - A machine with none of these addresses causes a warning and has no C(ansible_host).
     type: list
     elements: str
     default: [public, private, ipv6]
   cluster_address:
     description:
-      - Which address becomes C(cluster_address), the one the other machines reach this one by. Takes what
-        O(ansible_host) takes.
+      - Sources for C(cluster_address), the address that other machines use to reach the machine. Accepts the same values as
+        O(ansible_host).
     type: list
     elements: str
     default: [private, public, ipv6]
   hostvars_prefix:
-    description: What the names of the variables begin with.
+    description: The prefix for host variable names.
     type: str
     default: exoscale_
   group:
-    description: The group all the machines are in.
+    description: The group that contains all the machines.
     type: str
     default: exoscale
 """
@@ -141,7 +140,7 @@ class InventoryModule(CloudInventory):
     def ask(self, warn):
         cloud = from_options(self._connection, self.display.vv)
         machines = fetch(cloud, **self.wanted, warn=warn)
-        self.display.vv(f"{cloud.settings}: {len(machines)} machines in {cloud.calls} calls")
+        self.display.vv(f"{cloud.settings}: {len(machines)} machines found in {cloud.calls} API calls")
         return {"machines": machines}, True
 
     def rows(self, data):

@@ -16,14 +16,14 @@ description:
     its deployment has begun. No other machine is ever changed or removed.
   - Names are looked up and checked before anything is changed, and all problems are reported together.
   - If the deployment of one machine fails, the others continue. The module then fails and names the machine and the reason; the next
-    run deploys what is missing. What a failed deployment left behind is removed immediately.
-  - Existing machines are only destroyed if O(purge) or O(state=absent) asks for it. If one is in a state in which it
-    cannot be used, nothing is changed, and the module fails and names it.
-  - Zone, offering, template, networks and groups of a machine that exists are not changed. If they differ, there is a warning.
+    run deploys what is missing. Anything left behind by a failed deployment is removed immediately.
+  - Existing machines are only destroyed with O(purge) or O(state=absent). If a machine is in an unusable state,
+    the module reports it and fails without changing anything.
+  - Zone, offering, template, networks and groups of an existing machine are not changed. The module warns if they differ.
 options:
   machines:
     description:
-      - The wanted machines, all of them.
+      - The complete list of machines in the cluster.
       - With O(state=absent), only O(machines[].name) matters.
     type: list
     elements: dict
@@ -38,14 +38,14 @@ options:
         elements: str
         default: []
       zone:
-        description: The zone, by name or id. Needed when O(state=present).
+        description: The zone, by name or ID. Required when O(state=present).
         type: str
       offering:
-        description: The service offering, by name or id. Needed when O(state=present).
+        description: The service offering, by name or ID. Required when O(state=present).
         type: str
       template:
         description:
-          - The template, by name or id. Needed when O(state=present).
+          - The template, by name or ID. Required when O(state=present).
           - The project's or account's own and public templates are searched first, then shared ones.
             If several have the same name, the newest is used. RV(templates) shows which.
         type: str
@@ -62,7 +62,7 @@ options:
         description: The size of the root disk in GB. By default, it is the size in the template.
         type: int
       disk_offering:
-        description: The disk offering of a data disk, by name or id. The disk is destroyed with the machine.
+        description: The disk offering of a data disk, by name or ID. The disk is destroyed with the machine.
         type: str
       data_disk:
         description: The size of the data disk in GB, if O(machines[].disk_offering) does not set it.
@@ -71,39 +71,39 @@ options:
         description: The machine's address in the first network. By default, the cloud chooses one.
         type: str
       networks:
-        description: The networks, by name or id, with the default network first. Leave it empty in a Basic zone.
+        description: The networks, by name or ID, with the default network first. Leave it empty in a Basic zone.
         type: list
         elements: str
         default: []
       security_groups:
-        description: Security groups that exist already, by name or id, besides O(security_group).
+        description: Security groups that already exist, by name or ID, in addition to O(security_group).
         type: list
         elements: str
         default: []
       affinity_groups:
-        description: Affinity groups that exist already, by name or id.
+        description: Affinity groups that already exist, by name or ID.
         type: list
         elements: str
         default: []
       key_pair:
-        description: The name of a key pair that exists already, instead of O(key_pair).
+        description: The name of a key pair that already exists, instead of O(key_pair).
         type: str
       key_pairs:
-        description: More key pairs that exist already. Needs CloudStack 4.17 or later, which supports several key pairs for a machine.
+        description: Additional existing key pairs. Requires CloudStack 4.17 or later, which supports several key pairs for a machine.
         type: list
         elements: str
         default: []
       user_data:
         description:
           - User data, usually for cloud-init, as plain text and not as a map. It may hold secrets, and is neither shown nor logged.
-          - User data above the usual size limit is compressed by gzip, which cloud-init understands.
+          - User data above the usual size limit is compressed with gzip, which cloud-init understands.
         type: raw
       tags:
-        description: More tags. Tags that are not named here are left as they are.
+        description: Additional tags. Tags not listed here are left unchanged.
         type: dict
         default: {}
       least_memory:
-        description: The memory in MB that the offering must have at least.
+        description: The minimum memory in MB that the offering must have.
         type: int
         default: 0
   public_access:
@@ -123,11 +123,11 @@ options:
         choices: [port_forward, static_nat]
         default: port_forward
       admin_cidrs:
-        description: The networks whose users have access. Needed when O(state=present).
+        description: The networks (CIDRs) that are allowed access. Required when O(state=present).
         type: list
         elements: str
       admin_ports:
-        description: With V(static_nat), the TCP ports that are open to them, and ranges such as V(31000-32000).
+        description: With V(static_nat), the TCP ports or port ranges, such as V(31000-32000), to open to those networks.
         type: list
         elements: str
         default: ["22"]
@@ -143,7 +143,7 @@ options:
         type: bool
         default: true
   project:
-    description: The project of the machines, by name or id. By default, the machines belong to the account itself.
+    description: The project of the machines, by name or ID. By default, the machines belong to the account itself.
     type: str
   expunge:
     description:
@@ -206,7 +206,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 machines:
-  description: The machines of the cluster after the change. In check mode, the present machines.
+  description: The machines of the cluster after the change. In check mode, the existing machines.
   returned: success, and after a failed change
   type: list
   elements: dict
@@ -215,7 +215,7 @@ machines:
       description: The machine's name.
       type: str
     id:
-      description: Its id in the cloud.
+      description: Its ID in the cloud.
       type: str
     state:
       description: Its state in the cloud's terms.
@@ -227,7 +227,7 @@ machines:
       description: The service offering.
       type: str
     template:
-      description: The template it was made from.
+      description: The template it was created from.
       type: str
     address:
       description: Its address in the default network.
@@ -239,7 +239,7 @@ machines:
       description: The public address that forwards a port to it, with O(public_access.method=port_forward).
       type: str
     ssh_port:
-      description: That port.
+      description: The forwarded SSH port.
       type: int
     tags:
       description: Its tags.
@@ -264,7 +264,7 @@ failed_parts:
   returned: when something failed
   type: dict
 templates:
-  description: The template that each given name or id selected.
+  description: The template that each given name or ID resolved to.
   returned: when O(state=present), success and after a failed change
   type: dict
   sample: {Debian 12: {id: a8a4b773, name: Debian 12, displaytext: Debian 12 build 2026-03-01, created: "2026-03-01T08:00:00+0000", of: 3}}

@@ -12,22 +12,22 @@ short_description: The machines of a cluster at Exoscale
 description:
   - Creates, starts and labels the machines of a cluster through Exoscale's API v2, all in parallel. Missing machines are
     deployed and stopped ones are started.
-  - A machine belongs to the cluster when it carries the label C(aurora_cluster) with the value of O(cluster), which each machine has from its
-    creation on. No other machine is ever changed or removed.
+  - A machine belongs to the cluster when it carries the label C(aurora_cluster) with the value of O(cluster), which is set when the machine is
+    created. No other machine is ever changed or removed.
   - Names are looked up and checked before anything is changed, and all problems are reported together.
   - If the deployment of one machine fails, the others continue. The module then fails and names the machine and the reason; the next
-    run deploys what is missing. What a failed deployment left behind is removed immediately.
-  - Existing machines are only destroyed if O(purge) or O(state=absent) asks for it. If one is in a state in which it
-    cannot be used, nothing is changed, and the module fails and names it.
-  - Zone, offering, template and anti-affinity groups of a machine that exists are not changed. It is attached to the private networks and security
-    groups that the options name, and stays in all others. If the other settings differ, there is a warning.
+    run deploys what is missing. Anything left behind by a failed deployment is removed immediately.
+  - Existing machines are only destroyed with O(purge) or O(state=absent). If a machine is in an unusable state,
+    the module reports it and fails without changing anything.
+  - Zone, offering, template and anti-affinity groups of an existing machine are not changed. It is attached to the private networks and security
+    groups that the options name, and stays in all others. The module warns if the other settings differ.
   - The options use the terms tag and offering for Exoscale's labels and instance types.
   - A security group filters the incoming traffic of public addresses. Within a private network, traffic is not filtered. An anti-affinity group
-    takes eight machines at most.
+    can hold at most eight machines.
 options:
   machines:
     description:
-      - The wanted machines, all of them.
+      - The complete list of machines in the cluster.
       - With O(state=absent), only O(machines[].name) matters.
     type: list
     elements: dict
@@ -42,14 +42,14 @@ options:
         elements: str
         default: []
       zone:
-        description: The zone, such as V(ch-gva-2). Needed when O(state=present).
+        description: The zone, such as V(ch-gva-2). Required when O(state=present).
         type: str
       offering:
-        description: The instance type, such as V(standard.medium), by name or id. Needed when O(state=present).
+        description: The instance type, such as V(standard.medium), by name or ID. Required when O(state=present).
         type: str
       template:
         description:
-          - The template, by name or id. Needed when O(state=present).
+          - The template, by name or ID. Required when O(state=present).
           - Both your own templates and public ones are searched. If several have the same name, the newest is used. RV(templates) shows which.
         type: str
       root_disk:
@@ -58,43 +58,43 @@ options:
         type: int
       networks:
         description:
-          - Private networks of the zone that exist already, by name or id. The machine is attached to them after its creation;
+          - Private networks of the zone that already exist, by name or ID. The machine is attached to them after its creation;
             existing machines are attached too.
         type: list
         elements: str
         default: []
       security_groups:
-        description: Security groups that exist already, by name or id, besides O(security_group).
+        description: Security groups that already exist, by name or ID, in addition to O(security_group).
         type: list
         elements: str
         default: []
       affinity_groups:
-        description: Anti-affinity groups that exist already, by name or id, besides those of O(spread).
+        description: Anti-affinity groups that already exist, by name or ID, in addition to those of O(spread).
         type: list
         elements: str
         default: []
       key_pair:
-        description: The name of an ssh key that exists already, instead of O(key_pair).
+        description: The name of an ssh key that already exists, instead of O(key_pair).
         type: str
       user_data:
         description:
           - User data, usually for cloud-init, as plain text and not as a map. It may hold secrets, and is neither shown nor logged.
-          - User data above Exoscale's size limit is compressed by gzip, which cloud-init understands.
+          - User data above Exoscale's size limit is compressed with gzip, which cloud-init understands.
         type: raw
       tags:
         description:
-          - More labels. Labels that are not named here are left as they are.
-          - Exoscale takes values of letters, digits and C(* + ! - _ ?), at most 128, that do not begin with a digit.
+          - Additional labels. Labels not listed here are left unchanged.
+          - Values can have up to 128 letters, digits and the symbols C(* + ! - _ ?), and must not start with a digit.
         type: dict
         default: {}
       least_memory:
-        description: The memory in MB that the offering must have at least.
+        description: The minimum memory in MB that the offering must have.
         type: int
         default: 0
   zones:
     description:
-      - The zones in which to search for machines of the cluster. Each zone takes one request more for every listing. By default, all zones are
-        searched, so that no machine that costs money is overlooked.
+      - The zones in which to search for machines of the cluster. Each zone adds one request to every listing. By default, all zones are
+        searched, so that no billable machine is overlooked.
       - A machine in any other zone is refused, because later runs would not find it.
     type: list
     elements: str
@@ -159,7 +159,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 machines:
-  description: The machines of the cluster after the change. In check mode, the present machines.
+  description: The machines of the cluster after the change. In check mode, the existing machines.
   returned: success, and after a failed change
   type: list
   elements: dict
@@ -168,7 +168,7 @@ machines:
       description: The machine's name.
       type: str
     id:
-      description: Its id at Exoscale.
+      description: Its ID at Exoscale.
       type: str
     state:
       description: Its state in Exoscale's terms.
@@ -180,13 +180,13 @@ machines:
       description: The instance type.
       type: str
     template:
-      description: The template it was made from.
+      description: The template it was created from.
       type: str
     address:
       description: Its public IPv4 address.
       type: str
     public_address:
-      description: The same.
+      description: The same as RV(machines[].address).
       type: str
     tags:
       description: Its labels.
@@ -211,7 +211,7 @@ failed_parts:
   returned: when something failed
   type: dict
 templates:
-  description: The template that each given name or id selected, by zone.
+  description: The template that each given name or ID resolved to, by zone.
   returned: when O(state=present), success and after a failed change
   type: dict
   sample: {ch-gva-2: {Linux Debian 12 (Bookworm) 64-bit: {id: a8a4b773, name: Linux Debian 12 (Bookworm) 64-bit, created: "2026-10-01T00:00:00Z", of: 2}}}

@@ -112,7 +112,7 @@ def test_a_wrong_key_is_one_error_without_a_secret(double, source):
     done = run("ansible-inventory", "-i", source, "--list", "-vvvv", environment=environment)
     assert done.returncode != 0
     assert "unable to verify user credentials" in done.stderr
-    assert "Check the key (from CLOUDSTACK_KEY)" in done.stderr
+    assert "Check the API key (from CLOUDSTACK_KEY)" in done.stderr
     assert "alice-secrez" not in done.stdout + done.stderr
 
 
@@ -192,7 +192,7 @@ def test_a_cloud_killed_in_the_middle_of_a_listing(tmp_path, source, comes_back)
     # -vv tells when it has been asked to wait: three calls are through then, and six are to come.
     seen = ""
     deadline = time.monotonic() + 30
-    while "asks to wait" not in seen and time.monotonic() < deadline:
+    while "rate limited" not in seen and time.monotonic() < deadline:
         line = listing.stdout.readline()
         assert line, listing.stderr.read()
         seen += line
@@ -207,5 +207,5 @@ def test_a_cloud_killed_in_the_middle_of_a_listing(tmp_path, source, comes_back)
     else:
         assert listing.returncode != 0
         message = " ".join(stderr.split())
-        assert "CloudStack listVirtualMachines failed: no connection to" in message
-        assert re.search(r"Connection (refused|aborted|reset).*, after 10 rows\.", message)
+        assert "CloudStack listVirtualMachines failed: cannot reach" in message
+        assert re.search(r"Connection (refused|aborted|reset).*, after reading 10 rows\.", message)

@@ -103,7 +103,7 @@ def test_machines_that_0_1_0_made_are_kept_by_its_inventory(play, double):
         done = play("playbooks/provision.yml", "--check", "--diff", **given)
         assert done.returncode == 0, said(done)
         assert re.findall(r"\+ (devtools1?|mesos-\w+|zookeeper1?):", said(done)) == new
-    assert "devtools, zookeeper: these machines of the cluster are no longer wanted. They stay" in said(done)
+    assert "Keeping machines that are no longer in the cluster configuration: devtools, zookeeper." in said(done)
 
 
 @pytest.mark.parametrize("confirm", [None, "blue", "Aurora"])
@@ -112,7 +112,7 @@ def test_nothing_is_destroyed_without_the_users_word(play, double, confirm):
     double.add_machine("web", tags={"aurora_cluster": "blue"})
     done = play("playbooks/destroy.yml", **({} if confirm is None else {"instances_cloudstack_confirm": confirm}))
     assert done.returncode == 2
-    assert "This destroys devtools of the cluster aurora, with their disks. Nothing was changed." in said(done)
+    assert "This would destroy devtools in cluster aurora, including the disks. Nothing was changed." in said(done)
     assert (writes(double), names(double)) == ([], ["devtools", "web"])
 
 
@@ -126,9 +126,8 @@ def test_machines_go_although_the_key_is_lost(play, double, tmp_path):
     playbook.write_text(ABSENT)
     done = play(playbook, instances_cloudstack_confirm="aurora")
     assert done.returncode == 0, said(done)
-    assert "There is no file ~/.ssh/id_ed25519.pub to compare with: the key pair aurora-cluster-aurora stays" in said(
-        done
-    )
+    assert "Keeping key pair aurora-cluster-aurora in the cloud" in said(done)
+    assert "cannot verify that it is yours because ~/.ssh/id_ed25519.pub does not exist" in said(done)
     assert (names(double), names(double, "keypair")) == (["web"], ["aurora-cluster-aurora"])
 
 
@@ -146,13 +145,13 @@ def test_machines_in_an_isolated_network_come_go_and_are_told_of_meanwhile(play,
     present.write_text(PRESENT)
     absent.write_text(ABSENT)
     done = play(present, **ISOLATED)
-    assert re.search(r"localhost: Waiting for agent, control, for \d s now, since \d\d:\d\d:\d\d", done.stdout), said(
-        done
-    )
+    assert re.search(
+        r"localhost: Waiting for agent, control \[\d s elapsed, started at \d\d:\d\d:\d\d\]", done.stdout
+    ), said(done)
     assert done.stdout.index("localhost: Waiting") < done.stdout.index("changed: [localhost]")
     # Its file does not ask for forwarded ports yet.
     assert done.returncode == 2
-    assert "agent, control: reached only by a forwarded port" in said(done) or "control, agent: reached" in said(done)
+    assert re.search("(agent, control|control, agent): reachable only through a forwarded port", said(done))
 
     file = sample / "cloudstack.yml"
     file.write_text(file.read_text().replace("# ansible_host: [port", "ansible_host: [port"))
@@ -206,7 +205,7 @@ def test_a_machine_needs_the_memory_of_all_its_groups(play, double):
         instances_cloudstack_offering="Small",
     )
     assert done.returncode == 2
-    assert "all: the offering Small has 1024 MB of memory, and 2048 MB are needed" in said(done)
+    assert "all: offering Small has only 1024 MB of memory, but 2048 MB is required" in said(done)
     assert "few:" not in said(done)
     assert writes(double) == []
 
@@ -220,7 +219,7 @@ def test_a_public_key_that_a_terminal_wrapped_is_refused_and_a_whole_one_read_as
     machines = {"instances_cloudstack_machines": [{"name": "m1"}]}
     file.write_bytes(f"{PUBLIC_KEY[:60]}\n{PUBLIC_KEY[60:]}\n".encode(encoding))
     done = play(tmp_path / "present.yml", **machines)
-    assert f"public_key_file: {file} is broken into 2 lines, as terminals do: copy it again" in said(done)
+    assert f"public_key_file: {file} is split across 2 lines: copy the key again" in said(done)
     assert writes(double) == []
     file.write_bytes(f"{PUBLIC_KEY}\r\n".encode(encoding))
     assert play(tmp_path / "present.yml", **machines).returncode == 0

@@ -103,7 +103,7 @@ def test_the_samples_machines_come_are_told_of_and_go(play, double, tmp_path):
     machines = [{"name": f"m{number}", "groups": ["mesos_master"]} for number in (1, 2)]
     first = play(tmp_path / "main.yml", instances_exoscale_machines=machines)
     assert first.returncode == 0, said(first)
-    assert "localhost: Waiting for m1, m2, for" in first.stdout
+    assert "localhost: Waiting for m1, m2 [" in first.stdout
     assert (names(double), names(double, "anti-affinity-group")) == (
         ["m1", "m2", "web"],
         ["aurora-cluster-aurora-mesos_master"],
@@ -112,7 +112,7 @@ def test_the_samples_machines_come_are_told_of_and_go(play, double, tmp_path):
     assert "changed=0" in again.stdout, said(again)
 
     refused = play(tmp_path / "absent.yml", instances_exoscale_confirm="blue")
-    assert "This destroys m1, m2 of the cluster aurora, with their disks. Nothing was changed." in said(refused)
+    assert "This would destroy m1, m2 in cluster aurora, including the disks. Nothing was changed." in said(refused)
     assert "make cloud-down CLOUD=inventory/exoscale CONFIRM=aurora" in said(refused)
     gone = play(tmp_path / "absent.yml", instances_exoscale_confirm="aurora")
     assert gone.returncode == 0, said(gone)
@@ -157,15 +157,15 @@ def test_tasks_become_root_where_no_template_tells_the_user(play, double, tmp_pa
     ("variables", "text"),
     [
         ({"instances_exoscale_admin_cidrs": []}, "instances_exoscale_admin_cidrs is empty"),
-        ({"instances_exoscale_public_key_file": "/none.pub"}, "there is no file /none.pub"),
+        ({"instances_exoscale_public_key_file": "/none.pub"}, "/none.pub not found"),
         (
             {"instances_exoscale_public_key_file": "/etc/hostname"},
-            "public_key_file: /etc/hostname is not an ssh public key",
+            "public_key_file: /etc/hostname is not an SSH public key",
         ),
-        ({"instances_exoscale_machines": []}, "list the wanted machines"),
+        ({"instances_exoscale_machines": []}, "list the machines to create"),
         (
             {"instances_exoscale_zone": "gva-2"},
-            "There is no zone 'gva-2' that this key can see. Near matches: ch-gva-2",
+            "Zone 'gva-2' not found or not visible to this API key. Similar names: ch-gva-2",
         ),
     ],
 )

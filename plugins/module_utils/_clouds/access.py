@@ -15,7 +15,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._clouds.provider im
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.wishes import cluster_mark
 
 OPEN = ("0.0.0.0/0", "::/0")
-HELD = "Destroyed machines stay in it until the cloud expunges them; run again after that."
+HELD = "Destroyed machines remain in the group until the cloud expunges them; run again once they are expunged."
 
 
 def fingerprint(public_key):
@@ -66,13 +66,13 @@ class KeyPair(Removable):
     def _read(self, wish):
         """The public key as one line, None if there is none, or a bad one."""
         path, text = wish.get("public_key_file"), wish.get("public_key")
-        called = f"public_key_file: {path}" if path else "public_key: this"
+        called = f"public_key_file: {path}" if path else "public_key: the value"
         try:
             if path:
                 return public_key.read_file(path)
             return public_key.read(text) if text else None
         except OSError as error:
-            self.problem = f"{called} cannot be read ({error.strerror}): name your public key"
+            self.problem = f"{called} cannot be read ({error.strerror}): specify the path to your public key"
         except ValueError as error:
             self.problem = f"{called}{', ' if str(error).startswith('line ') else ' '}{error}"
         return None
@@ -86,13 +86,15 @@ class KeyPair(Removable):
         if self.row is None and not self.public_key:
             known = ", ".join(sorted(row["name"] for row in self._rows)) or "none"
             raise Problems(
-                [f"key_pair: the cloud has no key pair {self.name}, and no public_key to register. There are: {known}."]
+                [
+                    f"key_pair: key pair {self.name} not found in the cloud, and public_key is not set. Available key pairs: {known}."
+                ]
             )
         if self._mark and self.row is not None and self.row.get("fingerprint") not in (None, "", self._mark):
             raise Problems(
                 [
-                    f"key_pair: {self.name} is registered with another public key ({self.row['fingerprint']}, yours is "
-                    f"{self._mark}). Give another name, or delete that key pair in the cloud."
+                    f"key_pair: {self.name} is already registered with a different public key (registered: {self.row['fingerprint']}, "
+                    f"yours: {self._mark}). Use a different name, or delete that key pair in the cloud."
                 ]
             )
 
@@ -106,7 +108,9 @@ class KeyPair(Removable):
     def removal(self, going, staying, whole=True):
         """Only a key pair with the cluster's name and the given public key goes; any other may be somebody's."""
         if self.problem and self._ours and self.row is not None:
-            self.warnings.append(f"The {self.label} stays, because there is no key to compare it with. {self.problem}.")
+            self.warnings.append(
+                f"Keeping {self.label} because there is no valid public key to compare it with ({self.problem})."
+            )
         if not (self._ours and self.row is not None and self._mark and self.row.get("fingerprint") == self._mark):
             return None
         users = [
@@ -125,12 +129,14 @@ def network(text):
         host = ""
         try:
             host = (
-                f" ({ipaddress.ip_interface(str(text).strip()).network} would be)" if "host bits" in str(error) else ""
+                f" (did you mean {ipaddress.ip_interface(str(text).strip()).network}?)"
+                if "host bits" in str(error)
+                else ""
             )
         except ValueError:
             pass
         raise Problems(
-            [f"{text!r} is not a network{host}. Give one such as 203.0.113.0/24 or 203.0.113.7/32."]
+            [f"{text!r} is not a valid network{host}. Use CIDR notation, such as 203.0.113.0/24 or 203.0.113.7/32."]
         ) from None
 
 
@@ -147,7 +153,7 @@ def port_range(text):
     first, last = (int(found[1]), int(found[2] or found[1])) if found else (0, 0)
     if not 1 <= first <= last <= 65535:
         raise Problems(
-            [f"admin_ports: {text!r} is not a port. Give a number such as 22, or a range such as 31000-32000."]
+            [f"admin_ports: {text!r} is not a valid port. Specify a number such as 22 or a range such as 31000-32000."]
         )
     return first, last
 
@@ -171,7 +177,7 @@ def rule_text(rule):
 def open_to_all(admin_cidrs):
     """A warning if the networks include the whole world, or None."""
     everybody = sorted({network(cidr) for cidr in admin_cidrs} & set(OPEN))
-    return f"admin_cidrs allows access from everywhere ({', '.join(everybody)}), as you asked." if everybody else None
+    return f"admin_cidrs allows access from anywhere ({', '.join(everybody)})." if everybody else None
 
 
 class SecurityGroup(Removable):
@@ -232,7 +238,9 @@ class SecurityGroup(Removable):
         """The machines of the group may reach each other, or else `peer_cidrs` them."""
         if self.row is not None and not self.ours:
             raise Problems(
-                [f"security_group: there is a group {self.name} that this cluster did not create. Give another name."]
+                [
+                    f"security_group: group {self.name} already exists and does not belong to this cluster. Use a different name."
+                ]
             )
         peers = [network(cidr) for cidr in self.wish["peer_cidrs"]] or [f"group {self.name}"]
         # That there are none is told before.
@@ -276,8 +284,8 @@ class SecurityGroup(Removable):
         if unknown := [rule_text(rule) for rule in unwanted if not all(have[rule])]:
             raise CloudError(
                 None,
-                f"the cloud returns no id for {', '.join(unknown)}, which should not be in the {self.label}",
-                "Remove the rule in the cloud.",
+                f"cannot remove unwanted rules from {self.label} because the cloud API returned no ID for them: {', '.join(unknown)}",
+                "Remove them manually.",
             )
 
     def _wait(self, jobs):
@@ -292,7 +300,7 @@ class SecurityGroup(Removable):
         if self.is_used([machine for machine in members if machine.state != GONE]):
             return None
         if members or any(self.has_member(machine) for machine in self.hidden()):
-            self.warnings.append(f"The security group {self.name} stays. {self.held}")
+            self.warnings.append(f"Keeping security group {self.name}. {self.held}")
             return None
         return sorted(map(rule_text, self.there()))
 
@@ -307,5 +315,5 @@ class SecurityGroup(Removable):
 
     def why_in_use(self, error):
         if groups := self.let_in_by():
-            return f"rules of {', '.join(groups)} refer to it: remove them, and run again."
+            return f"it is referenced by rules in {', '.join(groups)}. Remove those rules and run again."
         return super().why_in_use(error)

@@ -26,7 +26,7 @@ class Progress:
         names = sorted({job.label for job in waiting})
         if names and (names != self._told or not 0 <= elapsed - self._at < PROGRESS_INTERVAL):
             since = time.strftime("%H:%M:%S", time.localtime(min(job.began for job in waiting)))
-            self._log(f"Waiting for {', '.join(names)}, for {elapsed:.0f} s now, since {since}")
+            self._log(f"Waiting for {', '.join(names)} [{elapsed:.0f} s elapsed, started at {since}]")
             self._at = elapsed
         self._told = names
 
@@ -121,14 +121,14 @@ class Apply:
         """Why nothing more is started, or None. One lost answer is no reason, if the cloud answers the next question."""
         # A machine that was deployed gets its tag in any case, or nobody would know whose it is.
         if outcome != "tagged" and not self._client.left():
-            return "Not tried, because the time was up."
+            return "Skipped because job_timeout had expired."
         if self._doubtful and not self._silent:
             try:
                 self._provider.alive()
                 self._doubtful = False
             except CloudError:
                 self._silent = True
-        return "Not tried, because the cloud has stopped answering." if self._silent else None
+        return "Skipped because the cloud API stopped responding." if self._silent else None
 
     def _start(self, step, outcome, command, *arguments):
         """Start a command for a machine; return what it returned, a job or several, or None if the cloud refused it."""
@@ -161,7 +161,7 @@ class Apply:
             self._tag(step, job.resource, {}, step.wanted.tags)
         else:
             self.failed.setdefault(step.name, []).append(
-                "It was deployed, but the cloud did not return its id, so it has no tags yet: run again."
+                "The machine was deployed but not tagged because the cloud API did not return its ID: run again."
             )
 
     def _wait(self):

@@ -100,18 +100,18 @@ class Client:
                     if refusals > THROTTLE_RETRIES or waited + delay > THROTTLE_TIME or delay > self.left():
                         raise
                     waited += delay
-                    self._log(f"{command}: the cloud asks to wait {delay:g} s")
+                    self._log(f"{command}: rate limited by the cloud API; retrying in {delay:g} s")
                 elif error.passing and reads:
                     faults += 1
                     delay = 0.5 * 2 ** (faults - 1)
                     if faults > READ_RETRIES or delay > self.left():
                         raise
-                    self._log(f"{error} Trying again in {delay:g} s")
+                    self._log(f"{error} Retrying in {delay:g} s")
                 else:
                     if error.outcome_unknown and not reads:
                         self.changes += 1
                         if error.passing:
-                            error.remedy = f"The cloud may have carried it out anyway: run again to see. {error.remedy}"
+                            error.remedy = f"The request may still have succeeded: run again to check. {error.remedy}"
                     raise
             else:
                 self.changes += not reads
@@ -152,7 +152,7 @@ class Client:
             if on_progress:
                 on_progress(waiting, elapsed)
             if waiting and not self.left():
-                self._give_up(waiting, f"it still runs after {elapsed:.0f} s")
+                self._give_up(waiting, f"timed out after {elapsed:.0f} s")
                 waiting = []
             if not waiting:
                 return [job.result for job in jobs]
@@ -169,5 +169,5 @@ class Client:
     def _give_up(self, jobs, text):
         for job in jobs:
             if not job.done:
-                remedy = f"Job {job.jobid} continues in the cloud: run again to see how it ended, or allow more time."
+                remedy = f"Job {job.jobid} may still be running in the cloud: run again to check the result, or increase job_timeout."
                 job.result = self.error(job.command, text, remedy, outcome_unknown=True)

@@ -12,8 +12,8 @@ from urllib.parse import quote
 
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.rows import text
 
-BUSY = "The cloud is down or busy: try again later."
-REFUSED = "The cloud refuses the request: correct what its message names, or ask the provider."
+BUSY = "The cloud API is unavailable or overloaded: try again later."
+REFUSED = "The cloud API rejected the request: fix the reported problem, or contact your cloud provider."
 # What tells things of one name apart, as far as they have it.
 DESCRIBED = ("id", "path", "displaytext", "description", "domain")
 # Where a single error says what it is about.
@@ -41,7 +41,7 @@ class CloudError(Exception):
     """
 
     # A subclass says whose API it is.
-    cloud = "The cloud's"
+    cloud = "Cloud API call"
 
     def __init__(
         self, command, text, remedy="", code=None, retry_after=None, passing=False, outcome_unknown=False, detail=None
@@ -98,7 +98,7 @@ def said_in(answer):
 def _single(errors):
     """The texts of single errors: a list, or a map from what they are about."""
     if isinstance(errors, dict):
-        return [f"{name}: {'; '.join(_single(one)) or 'wrong'}" for name, one in errors.items()]
+        return [f"{name}: {'; '.join(_single(one)) or 'invalid'}" for name, one in errors.items()]
     texts = []
     for error in errors if isinstance(errors, list) else [errors]:
         said = said_in(error) if isinstance(error, dict) else text(error)
@@ -117,11 +117,11 @@ def near(wanted, known, limit=5):
     close = [folded[match] for match in difflib.get_close_matches(str(wanted).casefold(), folded, n=limit, cutoff=0.5)]
     inside = [name for name in names if str(wanted).casefold() in name.casefold() and name not in close]
     if close or inside:
-        return "Near matches: " + ", ".join((close + inside)[:limit]) + "."
+        return "Similar names: " + ", ".join((close + inside)[:limit]) + "."
     if not names:
-        return "None exist."
+        return "None are available."
     more = f" and {len(names) - limit} more" if len(names) > limit else ""
-    return "There are: " + ", ".join(names[:limit]) + more + "."
+    return "Available: " + ", ".join(names[:limit]) + more + "."
 
 
 def find_all(wanted, rows, names=("name",)):
@@ -150,9 +150,11 @@ def find_one(kind, wanted, rows, names=("name",), described=DESCRIBED, error=Non
     if len(found) == 1:
         return found[0]
     if found:
-        raise error(f"the {kind} {str(wanted)!r} is ambiguous", f"Give one of the ids: {listed(found, described)}.")
+        raise error(
+            f"{kind} name {str(wanted)!r} is ambiguous", f"Specify one of these IDs: {listed(found, described)}."
+        )
     known = [row.get(name) for row in rows if isinstance(row, dict) for name in names]
-    raise error(f"there is no {kind} {str(wanted)!r} that this key can see", near(wanted, known))
+    raise error(f"{kind} {str(wanted)!r} not found or not visible to this API key", near(wanted, known))
 
 
 def listed(rows, described):

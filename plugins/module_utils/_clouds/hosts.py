@@ -97,7 +97,7 @@ def check_preferences(option, preferences, known):
     """Complain about a preference nobody knows."""
     forms = ", ".join(f"{name}{VALUES.get(name, '')}" for name in known)
     if not preferences:
-        raise ValueError(f"`{option}` is empty. It takes a list of: {forms}.")
+        raise ValueError(f"`{option}` must not be empty. Valid entries: {forms}.")
     for preference in preferences:
         kind, colon, value = str(preference).partition(":")
         form = VALUES.get(kind, "")
@@ -105,7 +105,7 @@ def check_preferences(option, preferences, known):
         if fits and kind == "port_forward" and colon:
             fits = value.isdigit() and 0 < int(value) < 65536
         if not fits:
-            raise ValueError(f"`{option}` cannot use {preference!r}. It takes a list of: {forms}.")
+            raise ValueError(f"`{option}` has an invalid entry {preference!r}. Valid entries: {forms}.")
 
 
 def choose_address(machine, preferences):
@@ -140,11 +140,11 @@ def host_from_facts(
     machine, *, hostnames, ansible_host, cluster_address, prefix, role_tag, reserved=("all", "ungrouped")
 ):
     """The host that `machine`, a map of facts, is by the preferences given. Raises OddMachine."""
-    called = repr(machine["name"]) if machine["name"] else "without a name"
-    label = f"machine {called} ({machine['id'] or 'without an id'})"
+    called = repr(machine["name"]) if machine["name"] else "<unnamed>"
+    label = f"machine {called} ({machine['id'] or 'no ID'})"
     name = choose_name(machine, hostnames)
     if name is None:
-        raise OddMachine(f"{label} has no usable name in {', '.join(map(str, hostnames))} or its id")
+        raise OddMachine(f"{label} has no usable host name (tried {', '.join(map(str, hostnames))} and the machine ID)")
     variables = {f"{prefix}{key}": value for key, value in machine.items()}
     reach, port = choose_address(machine, ansible_host)
     peers, _port = choose_address(machine, cluster_address)
@@ -159,9 +159,9 @@ def host_from_facts(
     roles, bad = roles_of(machine["tags"].get(role_tag, ""), reserved)
     missing = [option for option, found in (("ansible_host", reach), ("cluster_address", peers)) if not found]
     odd = [f"no address for {' and '.join(missing)}"] if missing else []
-    odd += ["no known state"] if machine.get("state") == "unknown" else []
-    odd += [f"{word!r} in its tag {role_tag}, which cannot be a group" for word in bad]
-    return Host(machine["id"] or "", name, variables, roles, [f"{label} has {'; '.join(odd)}"] if odd else [])
+    odd += ["an unknown state"] if machine.get("state") == "unknown" else []
+    odd += [f"an invalid group name {word!r} in its {role_tag} tag" for word in bad]
+    return Host(machine["id"] or "", name, variables, roles, [f"{label} has {' and '.join(odd)}"] if odd else [])
 
 
 def distinct(hosts):

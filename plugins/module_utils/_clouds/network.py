@@ -34,28 +34,28 @@ def from_exception(error, command, exc, endpoint, timeout, clean):
     errors = requests.exceptions
     if isinstance(exc, ValueError) and not isinstance(exc, errors.InvalidSchema):
         # Not in its own words, which may quote the password of a proxy.
-        text = f"{endpoint}, or the address of a proxy, is not written as an address is"
+        text = f"the endpoint ({endpoint}) or a proxy URL is malformed"
         return error(command, text, "Check the endpoint, HTTPS_PROXY, HTTP_PROXY and NO_PROXY.")
     if isinstance(exc, errors.TooManyRedirects):
         target = exc.response.headers.get("Location", "") if exc.response is not None else ""
         text = f"{endpoint} redirects to {target.split('?', 1)[0] or 'another address'}"
-        return error(command, clean(text), "If that is the cloud's API, make it the endpoint.")
+        return error(command, clean(text), "If that is the cloud API, use it as the endpoint.")
     if isinstance(exc, errors.Timeout):
         sent = not isinstance(exc, errors.ConnectTimeout)
-        text = f"{endpoint} gave no answer within {timeout:g} s"
-        return error(command, text, "Raise `timeout` if the cloud is slow.", passing=True, outcome_unknown=sent)
+        text = f"{endpoint} did not respond within {timeout:g} s"
+        return error(command, text, "Increase `timeout` if the cloud API is slow.", passing=True, outcome_unknown=sent)
     reason = innermost(exc)
     said = clean(getattr(reason, "strerror", None) or reason)
     if isinstance(exc, errors.SSLError):
-        remedy = "If the cloud has a CA of its own, give its certificate as `ca_file`; check that the name is right."
-        return error(command, f"no trusted connection to {endpoint}: {said}", remedy)
+        remedy = "Check the host name. If the cloud uses a private CA, set `ca_file` to the CA certificate."
+        return error(command, f"cannot establish a TLS connection to {endpoint}: {said}", remedy)
     if isinstance(exc, errors.ProxyError):
         remedy = "Check HTTPS_PROXY, HTTP_PROXY and NO_PROXY."
-        return error(command, f"the proxy does not connect to {endpoint}: {said}", remedy, passing=True)
+        return error(command, f"cannot reach {endpoint} through the proxy: {said}", remedy, passing=True)
     broken = isinstance(exc, (errors.ConnectionError, errors.ChunkedEncodingError, errors.ContentDecodingError))
-    remedy = "Check the endpoint, the network and whether the cloud is up."
+    remedy = "Check the endpoint and your network connection, and that the cloud API is up."
     sent = not isinstance(reason, (ConnectionRefusedError, socket.gaierror))
-    text = f"no connection to {endpoint}: {said}"
+    text = f"cannot reach {endpoint}: {said}"
     return error(command, text, remedy, passing=broken, outcome_unknown=broken and sent)
 
 
@@ -67,14 +67,15 @@ def from_page(error, command, status, headers, body, endpoint, remedies):
     kind = headers.get("Content-Type", "no content type").split(";")[0]
     title = re.search(r"<title[^>]*>(.*?)</title>", body, re.IGNORECASE | re.DOTALL)
     said = html.unescape(title.group(1)) if title else re.sub(r"<[^>]*>", " ", body)[:160]
-    said = " ".join(said.split()) or "nothing"
-    text = f"{endpoint} answered {kind} with status {status} and not the API's JSON, saying {said!r}"
+    said = " ".join(said.split())
+    shown = repr(said) if said else "no text in the body"
+    text = f"{endpoint} returned HTTP {status} ({kind}) instead of a JSON API response: {shown}"
     if status == 407:
-        remedy = "The proxy wants a user and a password: put them into HTTPS_PROXY."
+        remedy = "The proxy requires authentication: add the user name and password to HTTPS_PROXY."
     elif status in (502, 503, 504):
-        remedy = "A proxy or load balancer answered for the cloud, which is down or busy: try again later."
+        remedy = "The cloud API behind the proxy or load balancer is unavailable or overloaded: try again later."
     elif status in (401, 403):
-        remedy = "A proxy or gateway in between refused the request: check HTTPS_PROXY and NO_PROXY."
+        remedy = "A proxy or gateway rejected the request: check HTTPS_PROXY and NO_PROXY."
     else:
         remedy = remedies.get(status, remedies[None])
     passing = status in (500, 502, 503, 504)

@@ -90,7 +90,7 @@ def drift(machine, wanted):
             continue
         more = isinstance(want, list) and set(want) <= set(have)
         if not (field in COVERED and more):
-            text = f"{field.replace('_', ' ')} {facts_text(have) or 'none'} (wanted: {facts_text(want)})"
+            text = f"{field.replace('_', ' ')} (actual: {facts_text(have) or 'none'}; configured: {facts_text(want)})"
             (besides if more else different).append(text)
     return different, besides
 
@@ -102,7 +102,7 @@ def _step_for(plan, wanted, machines, cluster):
     ours += [machine for machine in machines if is_untagged(machine, cluster)]
     if len(ours) > 1:
         ids = ", ".join(sorted(machine.id for machine in ours))
-        plan.problems.append(f"{name}: {len(ours)} machines of this cluster have this name ({ids}): remove all but one")
+        plan.problems.append(f"{name}: {len(ours)} machines in this cluster have this name ({ids}): remove all but one")
         return
     if not ours:
         # One whose zone is not told may be in this one.
@@ -110,11 +110,11 @@ def _step_for(plan, wanted, machines, cluster):
         if strangers:
             owner = strangers[0].tags.get(CLUSTER_TAG) or strangers[0].begun
             plan.problems.append(
-                f"{name}: the zone {wanted.facts['zone']} has a machine of this name ({strangers[0].id}) that "
+                f"{name}: zone {wanted.facts['zone']} already has a machine with this name ({strangers[0].id}) that "
                 + (
-                    f"belongs to the cluster {owner}: choose another name"
+                    f"belongs to cluster {owner}: use a different name"
                     if owner
-                    else "does not belong to this cluster: choose another name, or give that machine the tag "
+                    else "does not belong to this cluster: use a different name, or tag that machine with "
                     f"{CLUSTER_TAG}={cluster}"
                 )
             )
@@ -125,8 +125,8 @@ def _step_for(plan, wanted, machines, cluster):
     if machine.state not in (RUNNING, STOPPED, MOVING):
         # Whether it ever ran, and what its disk holds, nobody knows here.
         plan.problems.append(
-            f"{name}: the machine {machine.id} is in state {machine.facts['state'] or 'unknown'}, and a machine that exists is "
-            "never destroyed to create it again: repair it in the cloud, or remove it there if you do not need its disk, and run again"
+            f"{name}: machine {machine.id} is in state {machine.facts['state'] or 'unknown'} and will not be recreated automatically: "
+            "repair it in the cloud, or delete it if you do not need its disk, then run again"
         )
         return
     # One that is stopping is met in check mode, which does not wait for it.
@@ -135,12 +135,12 @@ def _step_for(plan, wanted, machines, cluster):
     different, besides = drift(machine, wanted)
     if besides:
         plan.warnings.append(
-            f"{name} has {'; '.join(besides)}. This is not in its settings, but it stays; change it in the cloud."
+            f"{name} has extra {' and '.join(besides)}. These are left in place; remove the extra ones manually if they are not needed."
         )
     if different:
         plan.warnings.append(
-            f"{name} has {'; '.join(different)}. That is not changed on an existing machine: destroy it and provision "
-            "again, or change it in the cloud."
+            f"{name} differs from its configuration in {', '.join(different)}. Such changes are not applied to existing machines: "
+            "destroy and reprovision the machine, or change it manually in the cloud."
         )
 
 
@@ -160,7 +160,7 @@ def make_plan(wishes, machines, cluster, purge):
         plan.steps += [Step(str(machine), "destroy", machine) for machine in others]
     elif others:
         plan.warnings.append(
-            f"{', '.join(names_of(others))}: these machines of the cluster are no longer wanted. They stay; `purge` removes them."
+            f"Keeping machines that are no longer in the cluster configuration: {', '.join(names_of(others))}. Set `purge` to destroy them."
         )
     plan.warnings += _left_over(machines, cluster, names)
     plan.problems += _obstacles(plan.steps)
@@ -174,13 +174,13 @@ def _perhaps_there(steps, machines, cluster):
     for machine in machines if new else ():
         if is_ours(machine, cluster) and machine.name.lower() in new:
             problems.append(
-                f"{new[machine.name.lower()]}: the machine {machine.id} of this cluster is called {machine.name}, which is the "
-                "same name in a network: write it the same way here"
+                f"{new[machine.name.lower()]}: machine {machine.id} in this cluster is named {machine.name}, and host names are "
+                "case-insensitive: use the same capitalisation in the configuration"
             )
         elif not machine.name and (is_ours(machine, cluster) or not machine.id):
             problems.append(
-                f"{', '.join(new.values())}: may exist already as {machine}, because the cloud returns no name for it: "
-                "name it there, or ask the provider"
+                f"{', '.join(new.values())}: may already exist as {machine}, for which the cloud API returned no name: "
+                "name that machine in the cloud, or contact your cloud provider"
             )
     return problems
 
@@ -197,12 +197,12 @@ def _recoverable(steps, destroyed, cluster):
             if machine.name.lower() != step.name.lower() or apart:
                 continue
             owner = (
-                ""
+                "this machine "
                 if is_ours(machine, cluster) or machine.begun == cluster
-                else "a machine of this name that does not belong to this cluster "
+                else "a machine with this name that does not belong to this cluster "
             )
             problems.append(
-                f"{step.name}: {owner}was destroyed and can still be recovered with its disk: recover or expunge the machine "
+                f"{step.name}: {owner}was destroyed but can still be recovered with its disk: recover or expunge machine "
                 f"{machine.id} in the cloud, then run again"
             )
     return problems
@@ -222,9 +222,9 @@ def _perhaps_renamed(steps, others):
         new = [step.name for step in steps if step.wanted and groups & _joined(step)]
         if new:
             problems.append(
-                f"{machine}: `purge` would destroy it with the data of {', '.join(sorted(groups))}, and {', '.join(new)} would replace "
-                "it without data. If that is the same machine under another name, give both the same name. If not, run "
-                "without `purge` first, and purge once the cluster works with the new one"
+                f"{machine}: `purge` would destroy this machine and its {', '.join(sorted(groups))} data, and {', '.join(new)} would replace "
+                "it with no data. If you renamed the machine, use the same name in the configuration and in the cloud. Otherwise, run "
+                "without `purge` first, and purge once the cluster is healthy with the replacement"
             )
     return problems
 
@@ -243,11 +243,11 @@ def make_removal(names, machines, cluster):
 def _obstacles(steps):
     """Problems of machines that nothing can be done about, or that shall go and may not."""
     return [
-        f"{step.name}: the cloud does not return the machine's id, so nothing can be done with it"
+        f"{step.name}: cannot manage this machine because the cloud API did not return its ID"
         for step in steps
         if step.changes and step.machine and not step.machine.id
     ] + [
-        f"{step.name}: the machine {step.machine.id} is protected from being destroyed: remove the protection in the cloud"
+        f"{step.name}: machine {step.machine.id} has delete protection enabled: disable it in the cloud"
         for step in steps
         if step.action == "destroy" and step.machine.protected
     ]
@@ -256,8 +256,8 @@ def _obstacles(steps):
 def _left_over(machines, cluster, names):
     """Warnings about machines that an interrupted run deployed and could not tag any more."""
     return [
-        f"{machine} ({machine.id}) was deployed for this cluster by a run that was interrupted before it could "
-        f"tag it. It was not changed: give it the tag {CLUSTER_TAG}={cluster}, or remove it in the cloud."
+        f"{machine} ({machine.id}) was deployed for this cluster, but the run was interrupted before the machine was tagged. "
+        f"It has been left unchanged: tag it with {CLUSTER_TAG}={cluster}, or delete it manually."
         for machine in machines
         if is_untagged(machine, cluster) and machine.name not in names
     ]

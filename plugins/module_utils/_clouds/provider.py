@@ -65,7 +65,7 @@ class Machine(NamedTuple):
 
     def __str__(self):
         """What a person calls it."""
-        return self.name or f"the machine {self.id or 'without a name'}"
+        return self.name or f"machine {self.id or '<unnamed>'}"
 
 
 class Wanted(NamedTuple):
@@ -146,7 +146,7 @@ class Removable(Part):
     def is_used(self, machines):
         """Warn and return True, if there are any machines."""
         if machines:
-            self.warnings.append(f"The {self.label} stays, in use by {', '.join(sorted(map(str, machines)))}.")
+            self.warnings.append(f"Keeping {self.label}: still in use by {', '.join(sorted(map(str, machines)))}.")
         return bool(machines)
 
     def remove(self):
@@ -155,7 +155,7 @@ class Removable(Part):
         except CloudError as error:
             if not self.in_use(error):
                 raise
-            self.warnings.append(f"The {self.label} stays: {self.why_in_use(error)}")
+            self.warnings.append(f"Keeping {self.label}: {self.why_in_use(error)}")
             return False
         return True
 
@@ -193,7 +193,7 @@ class Provider:
         except CloudError as error:
             if self.params["state"] == "present" or not error.refused:
                 raise
-            self.warnings.append(f"{what} may be left in the cloud. {error}")
+            self.warnings.append(f"{what} may have been left behind in the cloud. {error}")
             return None
 
     def resolve(self, wishes):

@@ -24,8 +24,8 @@ KINDS = (
     "sk-ssh-ed25519@openssh.com",
     "sk-ecdsa-sha2-nistp256@openssh.com",
 )
-NO_KEY = "is not an ssh public key: give the content of a file such as ~/.ssh/id_ed25519.pub"
-DAMAGED = "is incomplete or damaged: copy the whole key again"
+NO_KEY = "is not an SSH public key: use a key such as the one in ~/.ssh/id_ed25519.pub"
+DAMAGED = "is truncated or corrupt: copy the whole key again"
 
 
 def read_file(path: str) -> str:
@@ -47,15 +47,17 @@ def read(text: str) -> str:
     """The key as one line. Raises a ValueError that says what is wrong with it: "is ..."."""
     text = text.lstrip("\ufeff")
     if "PRIVATE KEY" in text:
-        raise ValueError("is a private key, which must stay secret: give the file that ends with .pub")
+        raise ValueError("is a private key, which must stay secret: use the matching .pub file instead")
     if "BEGIN SSH2 PUBLIC KEY" in text or "PUBLIC KEY---" in text:
-        raise ValueError("is a public key in another form: convert it with `ssh-keygen -i`, whose -m names the form")
+        raise ValueError(
+            "is not in OpenSSH format: convert it with `ssh-keygen -i` (use -m to specify the input format)"
+        )
     lines = [line.strip() for line in text.splitlines() if line.strip() and not line.strip().startswith("#")]
     keys = [line for line in lines if line.split()[0] in KINDS]
     if len(keys) > 1:
-        raise ValueError(f"holds {len(keys)} keys: give one")
+        raise ValueError(f"contains {len(keys)} keys: specify only one")
     if len(lines) > 1 and keys:
-        raise ValueError(f"is broken into {len(lines)} lines, as terminals do: copy it again, as one line")
+        raise ValueError(f"is split across {len(lines)} lines: copy the key again as a single line")
     if not keys:
         raise ValueError(NO_KEY)
     # Between these, ssh servers know no other blank, as web pages have them.
@@ -63,7 +65,7 @@ def read(text: str) -> str:
     key = " ".join(words)
     within = kind_within("".join(words[1:2]))
     if within in KINDS and within != words[0]:
-        raise ValueError(f"says {words[0]} but contains a key of the kind {within}: copy the whole key again")
+        raise ValueError(f"starts with {words[0]} but contains a key of type {within}: copy the whole key again")
     try:
         load_ssh_public_key(key.encode())
     except UnsupportedAlgorithm:  # security keys, before cryptography 43

@@ -179,7 +179,7 @@ class Run:
         for machine in self.stuck:
             # What is being destroyed is in the way of nothing but the removal of what it uses.
             if removed or not is_leaving(machine):
-                said = f"Still {machine.facts['state']}, so nothing was done with it: check it in the cloud, and run again."
+                said = f"Skipped because the machine is still in state {machine.facts['state']}: check it in the cloud, then run again."
                 failed.setdefault(str(machine), []).append(said)
         ours = self.ours(plan, failed)
         listed_anew = False
@@ -215,7 +215,7 @@ class Run:
 
 
 def failure_text(failed):
-    head = "Some changes failed. Everything that is not listed here is as wanted; run again when the reasons are fixed."
+    head = "Some changes failed; everything not listed below is up to date. Fix these errors and run again:"
     return "\n".join([head] + [f"- {name}: {' '.join(reasons)}" for name, reasons in sorted(failed.items())])
 
 
@@ -228,7 +228,7 @@ def teller(module):
             with open(path, "a", encoding="utf-8") as stream:
                 stream.write(text)
         except OSError as error:
-            module.fail_json(msg=f"progress_file: {path} cannot be written ({error.strerror}). Name another file.")
+            module.fail_json(msg=f"progress_file: cannot write to {path} ({error.strerror}). Specify a different path.")
 
     def tell(text):
         module.log(text)
@@ -261,8 +261,8 @@ def main(spec, provider_class):
         # What Python says is for whoever repairs the module, and -vvv shows it.
         last = getattr(getattr(provider, "client", None), "last", None)
         module.fail_json(
-            msg=f"The cloud's answer{f' to {last}' if last else ''} is not understood. Run again with -vvv, and report what it "
-            "shows to the authors of the collection.",
+            msg=f"Cannot process the cloud API response{f' to {last}' if last else ''}. Run again with -vvv and send the "
+            "output to the collection maintainers.",
             exception=traceback.format_exc(),
             **done(),
         )

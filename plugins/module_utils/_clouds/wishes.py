@@ -32,7 +32,7 @@ def wish_problems(params, missing):
     problems = []
     if not CLUSTER_NAME.fullmatch(params["cluster"]):
         problems.append(
-            f"cluster: {params['cluster']!r} is not a valid name: use letters, digits and inner hyphens, 42 at most"
+            f"cluster: {params['cluster']!r} is not a valid name: use up to 42 letters, digits and hyphens, with no leading or trailing hyphen"
         )
     if params["state"] != "present":
         return problems
@@ -40,16 +40,16 @@ def wish_problems(params, missing):
         problems.append("machines: the list is empty. To remove all machines, set state: absent")
     for wish in params["machines"] or []:
         if lacks := missing(wish):
-            problems.append(f"{wish['name']}: {' and '.join(lacks)} missing; give a name or an id")
+            problems.append(f"{wish['name']}: missing {', '.join(lacks)}: specify a name or ID")
         if not isinstance(wish["user_data"], (str, type(None))):
             problems.append(
-                f"{wish['name']}: user_data is not text: write `|` after its name, and `#cloud-config` as its first line"
+                f"{wish['name']}: user_data must be a string: use a YAML block scalar (`user_data: |`) with `#cloud-config` as the first line"
             )
     for part in ("security_group", "public_access"):
         if params.get(part) and not params[part]["admin_cidrs"]:
             problems.append(
-                f"{part}: admin_cidrs is empty, so nobody could reach the machines. Give the networks from which you "
-                "connect, such as 203.0.113.7/32"
+                f"{part}: admin_cidrs is empty, so the machines would be unreachable. List the networks you connect "
+                "from, such as 203.0.113.7/32"
             )
     return problems
 
@@ -95,12 +95,12 @@ class Lookup:
         # To a network, capitals are small letters.
         same = [name.lower() for name in names]
         for name in sorted({name for name in names if same.count(name.lower()) > 1}):
-            self.problem(name, "is listed twice: names must be unique")
+            self.problem(name, "duplicate name: machine names must be unique")
         for name in names:
             if not HOST_NAME.fullmatch(name):
                 self.problem(
                     name,
-                    "a machine's name consists of letters, digits and inner hyphens, 63 at most, and begins with a letter",
+                    "invalid machine name: use up to 63 letters, digits and hyphens, starting with a letter and not ending with a hyphen",
                 )
 
     def tags(self, wish, cluster):
@@ -108,20 +108,20 @@ class Lookup:
         if ROLE_TAG in wish["tags"] or CLUSTER_TAG in wish["tags"]:
             self.problem(
                 wish["name"],
-                f"the tags {CLUSTER_TAG} and {ROLE_TAG} follow from the cluster and the groups: leave them out",
+                f"the tags {CLUSTER_TAG} and {ROLE_TAG} are set automatically from `cluster` and `groups`: remove them from `tags`",
             )
         for key, value in wish["tags"].items():
             if isinstance(value, (dict, list)) or value is None:
-                self.problem(wish["name"], f"the tag {key!r} has no text as its value: give one")
+                self.problem(wish["name"], f"tag {key!r} must have a string value")
         tags = {str(key): str(value) for key, value in wish["tags"].items()}
         if wish["groups"]:
             tags[ROLE_TAG] = self.role_value(wish["groups"])
         for word in roles_of(",".join(wish["groups"]), RESERVED_GROUPS)[1]:
-            self.problem(wish["name"], f"groups: {word!r} cannot be a group of the inventory: give it another name")
+            self.problem(wish["name"], f"groups: {word!r} is not a valid inventory group name: use a different name")
         tags[CLUSTER_TAG] = cluster
         for key, value in tags.items():
             if problem := self.tag_problem(key, value):
-                about = {CLUSTER_TAG: "cluster", ROLE_TAG: "groups"}.get(key, f"the tag {key!r}")
+                about = {CLUSTER_TAG: "cluster", ROLE_TAG: "groups"}.get(key, f"tag {key!r}")
                 self.problem(wish["name"], f"{about}: {problem}")
         return tags
 

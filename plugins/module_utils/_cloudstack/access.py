@@ -59,8 +59,8 @@ class SecurityGroup(access.SecurityGroup):
             # A rule names a group by its account, and the groups of a project have none.
             raise Problems(
                 [
-                    "security_group: the groups of a project cannot refer to each other. Give the networks that the machines "
-                    "of the cluster are in as peer_cidrs."
+                    "security_group: security groups in a project cannot reference each other. Set peer_cidrs to the networks "
+                    "of the cluster machines."
                 ]
             )
         super().check()
@@ -79,7 +79,7 @@ class SecurityGroup(access.SecurityGroup):
         found = text((self.row or {}).get("id"))
         if self.row is not None and not found:
             raise CloudStackError(
-                "listSecurityGroups", f"the cloud returns no id for the security group {self.name}", "Run again."
+                "listSecurityGroups", f"the response has no ID for security group {self.name}", "Run again."
             )
         return found
 
@@ -96,8 +96,8 @@ class SecurityGroup(access.SecurityGroup):
         if not found:
             raise CloudStackError(
                 "listSecurityGroups",
-                f"the cloud does not return the account of the security group {self.name}, which a rule for the group needs",
-                "Give the networks that the machines of the cluster are in as peer_cidrs.",
+                f"the response has no account for security group {self.name}, so rules cannot reference the group",
+                "Set peer_cidrs to the networks of the cluster machines.",
             )
         return found
 

@@ -129,12 +129,12 @@ class CloudStack(client.Client):
 
     def _hides(self, command, counted, listed):
         """Tell, or refuse, a listing that is shorter than the server itself says."""
-        text = f"the cloud counts {counted} but lists {listed}, each time"
-        remedy = "The missing ones are unknown: run again, and report it to the provider if it happens again."
+        text = f"the API reported a total of {counted} but returned {listed} on repeated attempts"
+        remedy = "Run again, and contact your cloud provider if the problem persists."
         if self._strict and command not in LOOKUPS:
             raise CloudStackError(command, text, remedy)
         self.short += 1
-        self.warn(f"The answer to {command} is incomplete: {text}. {remedy}")
+        self.warn(f"The {command} response is incomplete: {text}. {remedy}")
 
     def start(self, command, **params):
         """Start an asynchronous command. One that the server carried out at once is a job that is done."""
@@ -180,8 +180,10 @@ class CloudStack(client.Client):
         """The error of an answer that calls itself no success, else None."""
         if "success" not in result or boolean(result["success"]) is not False:
             return None
-        said = result.get("displaytext") or "the server reports a failure, and gave no reason"
-        return CloudStackError(command, self._clean(said), "Run again, and ask the provider if it happens again.")
+        said = result.get("displaytext") or "the server gave no reason"
+        return CloudStackError(
+            command, self._clean(said), "Run again, and contact your cloud provider if the problem persists."
+        )
 
     def _request(self, command, params):
         """The answer to one command, tried again where that is safe and promises something."""

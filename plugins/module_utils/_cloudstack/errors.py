@@ -18,36 +18,36 @@ from ansible_collections.aurora.cluster.plugins.module_utils._clouds.rows import
 
 # Servers refuse a request whose expiry, ten minutes ahead, has passed or lies more than 15 minutes ahead.
 CLOCK_SKEW = 240
-LIMIT = "The account's limit is reached: remove something or ask for a higher limit."
-SECOND_FACTOR = "The account demands a second factor: use the key of an account for programs."
+LIMIT = "The account has reached a resource limit: delete unused resources or request a higher limit."
+SECOND_FACTOR = "The account requires two-factor authentication: use the API key of a service account."
 BY_CODE = {
     411: SECOND_FACTOR,
-    429: "Run fewer programs with this account at the same time, or ask the provider to raise api.throttling.max.",
-    432: "The cloud does not offer this command to the account.",
+    429: "Run fewer concurrent API clients on this account, or ask your cloud provider to raise api.throttling.max.",
+    432: "This API command is not available to the account.",
     511: SECOND_FACTOR,
-    530: "The cause is in the management server's log: give the provider the command and the time.",
-    531: "The account lacks the permission: ask its domain's administrator.",
+    530: "The management server log has the details: send your cloud provider the command name and the time of the error.",
+    531: "The account does not have the required permission: contact the domain administrator.",
     532: LIMIT,
-    533: "The cloud has no room for it now: try later, another zone or a smaller offering.",
-    534: "A part of the cloud is not available now: try later or another zone.",
+    533: "The cloud has insufficient capacity: try again later, or use a different zone or a smaller offering.",
+    534: "A cloud resource is currently unavailable: try again later, or use a different zone.",
     535: LIMIT,
-    536: "Something still uses it: remove that first.",
-    537: "Another rule has that address or port: remove it, or choose another one.",
+    536: "The resource is still in use: remove the resources that depend on it first.",
+    537: "Another rule already uses that address or port: remove the rule, or use a different address or port.",
 }
 # What the text tells better than the code.
 BY_TEXT = (
     (
         r"zone .*\bdisabled\b|\bdisabled\b.* zone",
-        "The zone takes no machines now: choose another one, or ask the provider.",
+        "The zone is not accepting new machines: use a different zone, or contact your cloud provider.",
     ),
     (r"maximum number|resource limit|limit (is|has been) (reached|exceeded)|exceed\w* .*\blimit\b", LIMIT),
-    (r"find a job by id", "The cloud has forgotten the job: run again to see how it ended."),
-    (r"delete ?protection", "If it should really be deleted, remove the protection in the cloud."),
+    (r"find a job by id", "The cloud no longer has a record of the job: run again to check the result."),
+    (r"delete ?protection", "To delete the resource, first disable its delete protection in the cloud."),
     (
         r"host ?name .* already exists",
-        "Another machine in this network has the name. In a shared network, it may belong to another account. It may also be"
-        " destroyed and not expunged yet: until then it can be recovered with its disk. Recover it, or choose another name,"
-        " for example with your cluster's name in front.",
+        "Another machine in this network already has this name. In a shared network, it may belong to another account. It may also have been "
+        "destroyed but not yet expunged, in which case it can still be recovered with its disk. Recover it, or use a different name, "
+        "for example one prefixed with your cluster name.",
     ),
 )
 
@@ -61,12 +61,12 @@ def _remedy(code, text, settings, skew):
     if code == 401:
         if skew is not None and abs(skew) > CLOCK_SKEW:
             way = "ahead of" if skew > 0 else "behind"
-            return f"This machine's clock is {abs(skew):.0f} s {way} the server's, and signed requests expire: set it right."
-        return f"Check the key (from {origin}) and its secret, and that the account may use this command."
+            return f"The local clock is {abs(skew):.0f} s {way} the server clock, which invalidates signed requests: synchronise the clock."
+        return f"Check the API key (from {origin}) and its secret, and that the account is allowed to run this command."
     if code == 403:
         return (
-            "The endpoint no longer accepts such requests, or not from here. Exoscale closed its CloudStack API on"
-            f" 1 May 2024. Check with the provider whether {settings.endpoint} is still its CloudStack API."
+            "The endpoint no longer accepts these requests, or blocks them from your address. Exoscale shut down its CloudStack API on"
+            f" 1 May 2024. Ask your cloud provider whether {settings.endpoint} is still a valid CloudStack endpoint."
         )
     if code in (404, 405):
         return f"Check the endpoint {settings.endpoint}; its path is usually /client/api."
@@ -102,18 +102,18 @@ def from_page(command, status, headers, body, settings):
     """The error of an answer that is not the API's."""
     remedies = {
         429: BY_CODE[429],
-        None: "Check the endpoint (its path is usually /client/api), and HTTPS_PROXY and NO_PROXY.",
+        None: "Check the endpoint (its path is usually /client/api), HTTPS_PROXY and NO_PROXY.",
     }
     return network.from_page(CloudStackError, command, status, headers, body, settings.endpoint, remedies)
 
 
 def unexpected(command, value, settings):
     """The error of an answer that is JSON and not the object that an answer is."""
-    kind = {list: "a list", str: "a text", bool: "true or false", int: "a number", float: "a number"}.get(
-        type(value), "nothing"
+    kind = {list: "an array", str: "a string", bool: "a boolean", int: "a number", float: "a number"}.get(
+        type(value), "null"
     )
     return CloudStackError(
         command,
-        f"{settings.endpoint} answered JSON with {kind} where an object should be",
-        "CloudStack does not answer like that: check the endpoint, and report it to the provider.",
+        f"{settings.endpoint} returned {kind} instead of a JSON object",
+        "This is not a valid CloudStack response: check the endpoint, and report the problem to your cloud provider.",
     )

@@ -44,7 +44,7 @@ def facts(row, forwards=()):
     All keys are always there; None, an empty list or map stand for unknown.
     """
     if not isinstance(row, dict):
-        raise OddMachine(f"the listing holds {type(row).__name__} where a machine should be")
+        raise OddMachine(f"the machine list contains an invalid entry of type {type(row).__name__}")
     nics = [_nic(nic) for nic in rows(row.get("nic"))]
     # Old servers mark no card as the default one. Their first is, or the first that has an address.
     default = next((nic for nic in nics if nic["is_default"]), None)

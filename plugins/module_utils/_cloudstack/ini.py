@@ -29,8 +29,8 @@ def read(paths: list[str], section: str, names: set[str]) -> tuple[configparser.
             continue
         text = _add(parser, path, data)
         if line := _continued(text, parser, section, names):
-            said = "begins with a space, so it continues the line above"
-            raise _wrong(path, line, said, "Remove the space.")
+            said = "unexpected indentation (the line would continue the previous value)"
+            raise _wrong(path, line, said, "Remove the leading whitespace.")
         done.append(path)
     return parser, done
 
@@ -54,21 +54,21 @@ def _add(parser: configparser.ConfigParser, path: str, data: bytes) -> str:
     try:
         parser.read_string(text, path)
     except configparser.MissingSectionHeaderError as error:
-        raise _wrong(path, error.lineno, "stands before any section", "Write [cloudstack] above it.") from None
+        raise _wrong(path, error.lineno, "missing section header", "Add [cloudstack] above this line.") from None
     except configparser.DuplicateSectionError as error:
-        said = f"begins the section [{error.section}] a second time"
-        raise _wrong(path, error.lineno, said, "Put all its lines below the first one.") from None
+        said = f"duplicate section [{error.section}]"
+        raise _wrong(path, error.lineno, said, "Merge the two sections.") from None
     except configparser.DuplicateOptionError as error:
-        said = f"sets `{error.option}` of [{error.section}] a second time"
-        raise _wrong(path, error.lineno, said, "Keep the right line.") from None
+        said = f"duplicate option `{error.option}` in section [{error.section}]"
+        raise _wrong(path, error.lineno, said, "Remove one of the two lines.") from None
     except configparser.ParsingError as error:
-        remedy = "Repair it, or begin it with # to leave it out."
-        raise _wrong(path, error.errors[0][0], "is neither NAME = VALUE nor a [section]", remedy) from None
+        remedy = "Fix the line or comment it out with #."
+        raise _wrong(path, error.errors[0][0], "expected NAME = VALUE or a [section] header", remedy) from None
     return text
 
 
 def _wrong(path: str, line: int | None, said: str, remedy: str) -> CloudStackError:
-    return CloudStackError(None, f"{path}, line {line} {said}", remedy)
+    return CloudStackError(None, f"{path}, line {line}: {said}", remedy)
 
 
 def _continued(text: str, parser: configparser.ConfigParser, section: str, names: set[str]) -> int | None:

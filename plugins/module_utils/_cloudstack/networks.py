@@ -115,8 +115,8 @@ class Networks:
         for result in results:
             if isinstance(result, CloudError) and result.outcome_unknown:
                 result.remedy = (
-                    "The cloud may have acquired it all the same: release a public address that lacks the tag "
-                    f"{CLUSTER_TAG}, or you go on paying for it."
+                    "The address may still have been allocated: look for a new public address without the "
+                    f"{CLUSTER_TAG} tag and release it to avoid further charges."
                 )
         # The first error of those that could not be had.
         self._cloud.finish(jobs)
@@ -131,8 +131,8 @@ class Networks:
         except CloudError as error:
             called = ", ".join(str(address or identifier) for address, identifier in made)
             error.remedy = (
-                f"The public address {called} was acquired, but does not have the cluster's tag: release it in the cloud, or "
-                f"give it the tag {CLUSTER_TAG}={self._cluster}."
+                f"Public address {called} was acquired but could not be tagged: release it manually, or "
+                f"tag it with {CLUSTER_TAG}={self._cluster}."
             )
             raise
 
@@ -140,15 +140,17 @@ class Networks:
         if not identifiers:
             return
         if None in identifiers:
-            raise CloudStackError("createTags", f"the cloud does not return the id of a new {kind}, which needs a tag")
+            raise CloudStackError(
+                "createTags", f"cannot tag the new {kind} because the cloud API did not return its ID"
+            )
         pairs = [{"key": CLUSTER_TAG, "value": self._cluster}]
         named = ",".join(identifiers)
-        self.start(f"the tag of {kind}", "createTags", resourceids=named, resourcetype=kind, tags=pairs)
+        self.start(f"{kind} tags", "createTags", resourceids=named, resourcetype=kind, tags=pairs)
         self.finish()
 
     def release(self, address):
         """Give an address back. One that stays with its network loses what the cluster gave it."""
-        label = f"the public address {address.get('ipaddress')}"
+        label = f"public address {address.get('ipaddress')}"
         if not is_source_nat(address):
             self.start(label, "disassociateIpAddress", id=address["id"])
             return
@@ -179,7 +181,7 @@ class Networks:
         )
 
     def unforward(self, row):
-        self.start(f"the forwarded port {row.get('publicport')}", "deletePortForwardingRule", id=row["id"])
+        self.start(f"forwarded port {row.get('publicport')}", "deletePortForwardingRule", id=row["id"])
 
     def nat(self, address, machine_id, network):
         self._cloud.call(
@@ -194,7 +196,7 @@ class Networks:
     def allow(self, address, rule):
         protocol, first, last, cidr = rule
         self.start(
-            f"the firewall of {address.get('ipaddress')}",
+            f"firewall rule for {address.get('ipaddress')}",
             "createFirewallRule",
             ipaddressid=address["id"],
             protocol=protocol,
@@ -204,7 +206,7 @@ class Networks:
         )
 
     def forbid(self, row):
-        self.start(f"the firewall of {row.get('ipaddress')}", "deleteFirewallRule", id=row["id"])
+        self.start(f"firewall rule for {row.get('ipaddress')}", "deleteFirewallRule", id=row["id"])
 
     def way_out(self, network):
         """Whether the network lets everything out by default, None if the cloud does not say."""
@@ -223,12 +225,12 @@ class Networks:
 
     def let_out(self, network):
         cidr = text(network.get("cidr")) or ANYWHERE
-        label = f"the egress rule of {network.get('name')}"
+        label = f"egress rule for {network.get('name')}"
         made = self.make(label, "createEgressFirewallRule", networkid=network["id"], protocol="all", cidrlist=cidr)
         self.tag("FirewallRule", *([made["id"]] if made["id"] else [row["id"] for row in self.egress(network)]))
 
     def shut_in(self, row):
-        self.start("the egress rule", "deleteEgressFirewallRule", id=row["id"])
+        self.start("egress rule", "deleteEgressFirewallRule", id=row["id"])
 
     # ACL of a tier
 
@@ -241,11 +243,11 @@ class Networks:
         return next((row for row in found if row.get("name") == "default_deny"), None)
 
     def make_acl_list(self, vpc, name, description):
-        made = self.make(f"the ACL {name}", "createNetworkACLList", vpcid=vpc, name=name, description=description)
+        made = self.make(f"ACL {name}", "createNetworkACLList", vpcid=vpc, name=name, description=description)
         return made if made["id"] else self.acl_list(vpc, name)
 
     def guard(self, network, acl):
-        label = f"the ACL of {network.get('name')}"
+        label = f"ACL for {network.get('name')}"
         self.start(label, "replaceNetworkACLList", aclid=acl["id"], networkid=network["id"])
 
     def acls(self, acl):
@@ -255,7 +257,7 @@ class Networks:
         protocol, first, last, cidr = rule
         ports = {} if first is None else {"startport": first, "endport": last}
         self.start(
-            f"the ACL {acl.get('name')}",
+            f"ACL {acl.get('name')}",
             "createNetworkACL",
             aclid=acl["id"],
             traffictype=direction,
@@ -266,7 +268,7 @@ class Networks:
         )
 
     def forbid_in_tier(self, row):
-        self.start("the ACL", "deleteNetworkACL", id=row["id"])
+        self.start("ACL rule", "deleteNetworkACL", id=row["id"])
 
     def remove_acl_list(self, acl):
-        self.start(f"the ACL {acl.get('name')}", "deleteNetworkACLList", id=acl["id"])
+        self.start(f"ACL {acl.get('name')}", "deleteNetworkACLList", id=acl["id"])

@@ -43,15 +43,15 @@ def rows_of(command, answer):
         ]
         if len(found) > 1:
             keys = ", ".join(sorted(answer))
-            said = f"the answer has several lists and none is called {name[:-1]!r}: {keys}"
-            raise CloudStackError(command, said, "Report it to the provider.")
+            said = f"the response has several lists, but none named {name[:-1]!r} (keys: {keys})"
+            raise CloudStackError(command, said, "Report this to your cloud provider.")
         rows = found[0] if found else None if answer.keys() <= {"count"} else "none"
     if rows in (None, "", {}):
         return []
     if not isinstance(rows, (dict, list)):
         # Taken for an empty list, it would have machines made that are there.
         keys = ", ".join(sorted(answer))
-        raise CloudStackError(command, f"the answer holds no list, only {keys}", "Check the endpoint.")
+        raise CloudStackError(command, f"the response contains no list (keys: {keys})", "Check the endpoint.")
     return [rows] if isinstance(rows, dict) else rows
 
 
@@ -117,7 +117,7 @@ def _one_pass(command, fetch, size, rows):
         try:
             answer = fetch(page=page, pagesize=size)
         except CloudStackError as error:
-            error.text += f", after {len(seen)} rows"
+            error.text += f", after reading {len(seen)} rows"
             raise
         if total is not None and "count" in answer:
             total = _count(answer)
@@ -145,7 +145,7 @@ def collect(command, fetch, size, log, short=None):
             # The same rows again, and fewer than it counts: a third look shows no more.
             break
         if not still or before is not None:
-            log(f"{command}: the list changed while it was read (attempt {attempt + 1} of {PASSES})")
+            log(f"{command}: the list changed while it was being read (attempt {attempt + 1} of {PASSES})")
         before = seen.keys()
     if short and total is not None and len(rows) < total:
         short(total, len(rows))

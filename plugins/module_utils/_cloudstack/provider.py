@@ -157,7 +157,11 @@ class CloudStackProvider(provider.Provider):
             for step in steps
             if step.action == "deploy" and step.wanted.facts["address"] and step.wanted.wish["networks"]
         ]
-        return [f"{name}: {owner} already has its address: give another address" for name, owner in wished if owner]
+        return [
+            f"{name}: the address is already in use by {owner}: use a different address"
+            for name, owner in wished
+            if owner
+        ]
 
     def machines(self):
         listed = list_machines(self.client, **self.scope)
@@ -219,8 +223,8 @@ class CloudStackProvider(provider.Provider):
         if self._expunge:
             self._expunge = False
             self.warnings.append(
-                "This account may not expunge: destroyed machines stay in the cloud and keep their names until the "
-                "cloud removes them."
+                "This account is not allowed to expunge machines: destroyed machines will remain in the cloud, and their names "
+                "cannot be reused until the cloud expunges them."
             )
         return True
 
@@ -232,7 +236,9 @@ class CloudStackProvider(provider.Provider):
             except CloudStackError as error:
                 if not error.refused:
                     raise
-                self.warnings.append(f"Data disks of the destroyed machines may be left in the cloud. {error}")
+                self.warnings.append(
+                    f"Data disks of the destroyed machines may have been left behind in the cloud. {error}"
+                )
                 self._disks = []
         attached = {
             text(row.get("id")): f"{row.get('name')}-"
@@ -249,8 +255,8 @@ class CloudStackProvider(provider.Provider):
         ]
         if left:
             self.warnings.append(
-                f"{machine} had the disks {', '.join(sorted(left))}, which were not created with it. They stay, and cost money: remove "
-                "them in the cloud if you no longer need them."
+                f"Keeping disks that were attached to {machine} but not created with it: {', '.join(sorted(left))}. They still incur charges: "
+                "delete them manually if you no longer need them."
             )
         return going
 

@@ -49,7 +49,7 @@ class PublicAccess(Part):
 
     def check(self):
         if not 1 <= self._wish["first_port"] <= 65535:
-            raise Problems([f"public_access: first_port is {self._wish['first_port']}, and ports go from 1 to 65535"])
+            raise Problems([f"public_access: first_port must be between 1 and 65535, got {self._wish['first_port']}"])
         self._layout.cidrs = [access.network(cidr) for cidr in self._wish["admin_cidrs"] or []]
         self._layout.admin_ports = without_overlap(access.port_range(port) for port in self._wish["admin_ports"])
         if warning := access.open_to_all(self._layout.cidrs):
@@ -61,32 +61,34 @@ class PublicAccess(Part):
         row = next((row for row in self._layout.addresses if text(row.get("ipaddress")) == wished), None)
         problem = None
         if not self._layout.forwarding:
-            problem = "only forwarded ports take an address, because static NAT needs an address for each machine: leave it out"
+            problem = "`address` is only valid with port forwarding, because static NAT needs one address per machine: remove `address`"
         elif row is None:
             known = ", ".join(sorted(str(row.get("ipaddress")) for row in self._layout.addresses)) or "none"
-            problem = f"the address {wished} is not one of this account's ({known}): leave it out to acquire one"
+            problem = f"address {wished} is not allocated to this account (allocated: {known}): remove `address` to acquire a new one"
         elif is_static_nat(row):
             owner = row.get("virtualmachinename") or "a machine"
-            problem = f"the address {wished} has static NAT to {owner} and can forward no ports: name another one"
+            problem = (
+                f"address {wished} is used for static NAT to {owner} and cannot forward ports: use a different address"
+            )
         if problem:
             raise Problems([f"public_access: {problem}"])
 
     def network_problem(self, networks):
         """Why a machine in these networks cannot be reached this way, or None."""
         if not networks:
-            return "public_access is for isolated networks and VPC tiers: name the network in `networks`"
+            return "public_access requires an isolated network or a VPC tier: specify one in `networks`"
         network = networks[0]
         kind, name = str(network.get("type")), network.get("name")
         if not text(network.get("vpcid")):
             if kind.lower() == "isolated":
                 return None
-            return f"the network {name} is of type {kind} and has no firewall of its own: leave public_access out"
+            return f"network {name} is of type {kind} and has no firewall: remove public_access"
         acl = text(network.get("aclname"))
         if acl in (None, DEFAULT_DENY, self._acl_name):
             return None
         return (
-            f"the tier {name} has the ACL {acl}, which this cluster did not create and will not change: give the tier "
-            f"{DEFAULT_DENY} in the cloud, which is then replaced"
+            f"tier {name} uses ACL {acl}, which does not belong to this cluster and will not be modified: switch the tier to "
+            f"{DEFAULT_DENY} in the cloud, and the next run will replace that with the cluster ACL"
         )
 
     # The difference, and what is done about it
@@ -101,8 +103,8 @@ class PublicAccess(Part):
                 if cards and text(network["id"]) not in cards:
                     there = ", ".join(step.machine.facts["networks"]) or "another network"
                     problems.append(
-                        f"{step.name}: is in {there} and not in {network.get('name')}, and a machine keeps its "
-                        "networks: name its present network, or destroy it and provision again"
+                        f"{step.name}: cannot move an existing machine from {there} to {network.get('name')}: "
+                        "specify its current network, or destroy and reprovision it"
                     )
         if problems:
             raise Problems(problems)
@@ -208,11 +210,11 @@ class PublicAccess(Part):
     def _address(self, member):
         found = self._layout.address(member)
         if found is None:
-            text = f"the public address that was acquired for {member.name} is not in the list"
+            text = f"the public address acquired for {member.name} is missing from the response"
             raise CloudStackError(
                 "listPublicIpAddresses",
                 text,
-                "Wait until the cloud lists it, and run again: before that, another address would be acquired.",
+                "Wait until the cloud lists the address before running again; otherwise a second address will be acquired.",
             )
         return found
 
@@ -249,7 +251,7 @@ class PublicAccess(Part):
                 raise
             # An account that may not even list such things has made none.
             if self._wish is not NOT_WISHED or error.code not in (*NOT_OFFERED, NOT_PERMITTED):
-                self.warnings.append(f"Public addresses may be left in the cloud. {error}")
+                self.warnings.append(f"Public addresses may have been left behind in the cloud. {error}")
             return None
         texts = self._removal.texts()
         self.warnings += self._removal.warnings

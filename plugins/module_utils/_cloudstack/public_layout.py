@@ -52,8 +52,8 @@ def way_of(row):
 
 def acl_text(way, rule, acl):
     if (way, rule) == ("egress", OUT):
-        return f"all outgoing traffic is allowed from the tiers with the ACL {acl}"
-    return f"{rule_text(rule)} ({way} of the tiers with the ACL {acl})"
+        return f"all outgoing traffic is allowed from tiers with ACL {acl}"
+    return f"{rule_text(rule)} ({way} rule for tiers with ACL {acl})"
 
 
 def without_overlap(ranges):
@@ -175,7 +175,7 @@ class Layout:
             self._ports[member.name] = next(free, None)
             if self._ports[member.name] is None:
                 raise Problems(
-                    [f"public_access: no port from {self._wish['first_port']} on is free: set a lower first_port"]
+                    [f"public_access: no free port at or above {self._wish['first_port']}: set a lower first_port"]
                 )
         return self._ports[member.name]
 
@@ -195,10 +195,10 @@ class Layout:
             want["address", key] = called
             if self.forwarding:
                 port = self.port(member)
-                want["forward", member.name, port] = f"ssh to {member.name} by port {port} of {called}"
+                want["forward", member.name, port] = f"SSH to {member.name} via port {port} on {called}"
                 ports = [(port, port)]
             else:
-                want["nat", member.name] = f"{called} is {member.name}"
+                want["nat", member.name] = f"static NAT from {called} to {member.name}"
                 ports = self.admin_ports
             for first, last in ports:
                 for cidr in self.cidrs:
@@ -217,7 +217,7 @@ class Layout:
             return
         # An ACL is about the machines' own ports.
         rule = ("tcp", *((SSH, SSH) if self.forwarding else (first, last)), cidr)
-        want["tier", member.network["id"]] = f"the tier {member.network.get('name')} has the ACL {self._acl_name}"
+        want["tier", member.network["id"]] = f"tier {member.network.get('name')} uses ACL {self._acl_name}"
         want[("acl", vpc, "ingress", *rule)] = acl_text("ingress", rule, self._acl_name)
         if self._wish["egress"]:
             want[("acl", vpc, "egress", *OUT)] = acl_text("egress", OUT, self._acl_name)
@@ -230,8 +230,8 @@ class Layout:
             self._out[ident] = self._nets.way_out(network)
             if self._out[ident] is None:
                 self._warnings.append(
-                    f"The cloud does not say whether the network {network.get('name')} lets machines out by default. If they "
-                    "cannot reach package servers, add an egress rule in the cloud."
+                    f"Cannot determine whether network {network.get('name')} allows outgoing traffic by default. If the machines "
+                    "cannot reach package repositories, add an egress rule in the cloud."
                 )
         return self._out[ident] is False
 
@@ -247,9 +247,9 @@ class Layout:
             have["address", key] = Thing(called, address)
             if self.forwarding and (row := self.forward_to(member)):
                 port = integer(row.get("publicport"))
-                have["forward", member.name, port] = Thing(f"ssh to {member.name} by port {port} of {called}", row)
+                have["forward", member.name, port] = Thing(f"SSH to {member.name} via port {port} on {called}", row)
             if self._natted(member):
-                have["nat", member.name] = Thing(f"{called} is {member.name}", address)
+                have["nat", member.name] = Thing(f"static NAT from {called} to {member.name}", address)
             if not text(member.network.get("vpcid")):
                 self._firewall_there(have, address, key, called)
                 if self._needs_way_out(member.network):
@@ -273,7 +273,7 @@ class Layout:
                 if own or (rule[1] == rule[2] and rule[1] in ports):
                     have[("firewall", key, *rule)] = Thing(f"{rule_text(rule)} to {called}", row)
                 elif rule[0] == "tcp" and any((rule[1] or 0) <= port <= (rule[2] or 65535) for port in ports):
-                    said = f"The address {called} allows {rule_text(rule)}, which is not in your settings. Remove that rule in the cloud."
+                    said = f"The firewall on {called} allows {rule_text(rule)}, which is not in your configuration. Remove that rule manually."
                     if rule[3] not in self.cidrs and said not in self._warnings:
                         self._warnings.append(said)
 
@@ -293,7 +293,7 @@ class Layout:
             return
         if text(member.network.get("aclname")) == self._acl_name:
             name = member.network.get("name")
-            have["tier", member.network["id"]] = Thing(f"the tier {name} has the ACL {self._acl_name}", member.network)
+            have["tier", member.network["id"]] = Thing(f"tier {name} uses ACL {self._acl_name}", member.network)
         acl = self._nets.acl_list(vpc, self._acl_name)
         for row in self._nets.acls(acl) if acl else ():
             way = way_of(row)

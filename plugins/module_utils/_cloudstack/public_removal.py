@@ -32,7 +32,9 @@ class Removal:
             users.add(text(row.get("virtualmachineid")))
             others = sorted(names[user] for user in users & names.keys())
             if others and whole:
-                self.warnings.append(f"The public address {row.get('ipaddress')} stays, in use by {', '.join(others)}.")
+                self.warnings.append(
+                    f"Keeping public address {row.get('ipaddress')}: still in use by {', '.join(others)}."
+                )
             if others or not (whole or users & self._ids):
                 kept.append(row)
             else:
@@ -70,15 +72,15 @@ class Removal:
 
     def texts(self):
         found = [
-            f"{row.get('ipaddress')}{', which stays with its network' if is_source_nat(row) else ''}"
+            f"{row.get('ipaddress')}{' (source NAT address, remains allocated to its network)' if is_source_nat(row) else ''}"
             for row in self._addresses
         ]
-        found += [f"port {row.get('publicport')} of {row.get('ipaddress')}" for row in self._forwards]
+        found += [f"port {row.get('publicport')} on {row.get('ipaddress')}" for row in self._forwards]
         for row in self._firewall:
             found += [f"{rule_text(rule)} to {row.get('ipaddress')}" for rule in rules_of(row)]
-        found += [f"all outgoing traffic is allowed from the network {row.get('networkid')}" for row in self._egress]
-        found += [f"the tier {row.get('name')} has the ACL {acl.get('name')}" for row, acl in self._tiers]
-        found += [f"the ACL {acl.get('name')}" for acl in self._acls]
+        found += [f"all outgoing traffic is allowed from network {row.get('networkid')}" for row in self._egress]
+        found += [f"tier {row.get('name')} uses ACL {acl.get('name')}" for row, acl in self._tiers]
+        found += [f"ACL {acl.get('name')}" for acl in self._acls]
         return sorted(found)
 
     def carry_out(self):

@@ -20,7 +20,7 @@ def _number(low):
     def convert(text):
         number = float(text)
         if not low <= number < float("inf"):
-            raise ValueError(f"it has to be at least {low:g}")
+            raise ValueError(f"Expected a number of at least {low:g}")
         return number
 
     return convert
@@ -32,12 +32,12 @@ def _boolean(text):
         return True
     if word in ("0", "no", "false", "off", "n", "f"):
         return False
-    raise ValueError("it has to be true or false")
+    raise ValueError("Expected true or false")
 
 
 def _method(text):
     if str(text).lower() not in ("get", "post"):
-        raise ValueError("it has to be get or post")
+        raise ValueError("Expected get or post")
     return str(text).lower()
 
 
@@ -49,9 +49,9 @@ def _endpoint(text):
         # Such as half an IPv6 address.
         parts = urlsplit("")
     if parts.scheme not in ("http", "https") or not parts.hostname:
-        raise ValueError("it has to be a URL such as https://cloud.example.org/client/api")
+        raise ValueError("Expected a URL such as https://cloud.example.org/client/api")
     if parts.username or parts.password or parts.query or parts.fragment:
-        raise ValueError("it has to be a URL without user, password, query and fragment")
+        raise ValueError("Expected a URL without a user name, password, query or fragment")
     return text
 
 
@@ -67,9 +67,11 @@ def _path(text):
 def _file(text):
     path = _path(text)
     if str(text).strip().lower() in ("true", "false", "yes", "no", "0", "1"):
-        raise ValueError("it has to be a file of CA certificates; only dangerous_no_tls_verify turns the checks off")
+        raise ValueError(
+            "Expected the path to a certificate file; to disable verification, use dangerous_no_tls_verify"
+        )
     if not os.path.isfile(path):
-        raise ValueError(f"there is no file {path}")
+        raise ValueError(f"File not found: {path}")
     return path
 
 
@@ -110,18 +112,18 @@ def _ini_section(options, environ):
     if named:
         named = _path(named)
         if not os.path.isfile(named):
-            raise CloudStackError(None, f"there is no file {named}", "Check `config` or CLOUDSTACK_CONFIG.")
+            raise CloudStackError(None, f"configuration file {named} not found", "Check `config` or CLOUDSTACK_CONFIG.")
         paths = [named]
     section = str(region or DEFAULT_REGION)
     parser, read = ini.read(paths, section, {name for name, _convert, _default in SETTINGS.values()})
     if named and not read:
-        raise CloudStackError(None, f"{named} cannot be read", "Let the user who runs this read it.")
+        raise CloudStackError(None, f"cannot read {named}", "Make the file readable by the user running Ansible.")
     if parser.has_section(section):
         return dict(parser.items(section)), f"[{section}] of {' and '.join(read)}"
     if region:
-        known = near(section, parser.sections()) if read else f"None of {', '.join(paths)} exists."
-        raise CloudStackError(None, f"there is no section [{section}] for the region {section!r}", known)
-    return {}, f"the section [{section}] of {named}" if named else ""
+        known = near(section, parser.sections()) if read else f"No configuration file found (tried {', '.join(paths)})."
+        raise CloudStackError(None, f"configuration section [{section}] not found for region {section!r}", known)
+    return {}, f"section [{section}] of {named}" if named else ""
 
 
 def resolve(options, environ=None):
@@ -142,33 +144,29 @@ def resolve(options, environ=None):
         except ValueError as exc:
             shown = scrub(re.sub("//[^/]*@", "//********@", str(value)), [])
             # What float() says is no help to anybody.
-            why = exc if "has to be" in str(exc) or "no file" in str(exc) else "it has to be a number"
-            raise CloudStackError(
-                None,
-                f"the value {shown!r} of {origin} cannot be used",
-                f"I{str(why)[1:]}." if str(why).startswith("it") else f"T{str(why)[1:]}.",
-            ) from None
+            why = exc if str(exc).startswith(("Expected", "File not found")) else "Expected a number"
+            raise CloudStackError(None, f"invalid value {shown!r} for {origin}", f"{why}.") from None
         origins[option] = origin
     for option in ("key", "secret"):
         if re.search(r"[\s'\"]", values[option] or ""):  # never shown
             raise CloudStackError(
                 None,
-                f"{origins[option]} has quotes or spaces, which would become part of the value",
-                f"Write only the {option}, and a comment on a line of its own.",
+                f"{origins[option]} contains quotes or spaces, which would become part of the value",
+                f"Specify only the {option}, and put any comment on a separate line.",
             )
     missing = [option for option in ("endpoint", "key", "secret") if not values[option]]
     if missing:
         raise CloudStackError(
             None,
-            "the CloudStack connection lacks " + " and ".join(missing),
-            "Give "
-            + ", ".join(f"`{m}` or CLOUDSTACK_{m.upper()}" for m in missing)
-            + f", or put it into {section or f'the section [{DEFAULT_REGION}] of ~/.cloudstack.ini or ./cloudstack.ini'}.",
+            "missing CloudStack connection settings: " + ", ".join(missing),
+            "Set "
+            + ", ".join(f"`{m}` (or CLOUDSTACK_{m.upper()})" for m in missing)
+            + f", or add the missing settings to {section or f'section [{DEFAULT_REGION}] of ~/.cloudstack.ini or ./cloudstack.ini'}.",
         )
     if values["dangerous_no_tls_verify"] and values["ca_file"]:
         raise CloudStackError(
             None,
-            f"{origins['dangerous_no_tls_verify']} turns certificate checks off and {origins['ca_file']} names a CA",
+            f"{origins['dangerous_no_tls_verify']} disables certificate verification, but {origins['ca_file']} specifies a CA file",
             "Remove one of them.",
         )
     return Settings("CloudStack", values, origins)

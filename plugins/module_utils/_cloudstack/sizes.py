@@ -32,7 +32,8 @@ def size_of(lookup, wish, offering):
         if fixed is not None or not custom:
             if wanted is not None and fixed is not None and wanted != fixed:
                 lookup.problem(
-                    name, f"the offering {called} has {fixed} {unit}, and {option} is {wanted}: leave {option} out"
+                    name,
+                    f"{option} ({wanted}) conflicts with offering {called}, which is fixed at {fixed} {unit}: remove {option}",
                 )
             continue
         if wanted is None:
@@ -40,20 +41,18 @@ def size_of(lookup, wish, offering):
             continue
         low, high = integer(limits.get(f"min{field}")), integer(limits.get(f"max{field}"))
         if (low is not None and wanted < low) or (high is not None and wanted > high) or wanted < 1:
-            lookup.problem(
-                name,
-                f"the offering {called} takes {low or 1} to {high or 'any number of'} {unit}, and {option} is {wanted}",
-            )
+            allowed = f"{low or 1} to {high}" if high else f"{low or 1} or more"
+            lookup.problem(name, f"{option} ({wanted}) is out of range: offering {called} allows {allowed} {unit}")
         details[detail] = wanted
     if missing:
-        lookup.problem(name, f"the offering {called} leaves its size open: set {' and '.join(missing)} too")
+        lookup.problem(name, f"offering {called} is a custom offering: set {', '.join(missing)}")
     memory = details.get("memory") or integer(offering.get("memory"))
     # What the cloud does not tell is not known to be too little.
     if memory is not None and memory < wish["least_memory"]:
         lookup.problem(
             name,
-            f"the offering {called} has {memory} MB of memory, and {wish['least_memory']} MB are needed. "
-            f"Large enough: {', '.join(large_enough(lookup, wish['least_memory'])) or 'none'}.",
+            f"offering {called} has only {memory} MB of memory, but {wish['least_memory']} MB is required. "
+            f"Offerings with enough memory: {', '.join(large_enough(lookup, wish['least_memory'])) or 'none'}.",
         )
     return details
 
@@ -69,7 +68,7 @@ def check_root_disk(lookup, wish, template):
     if wish["root_disk"] and wish["root_disk"] < least:
         lookup.problem(
             wish["name"],
-            f"root_disk is {wish['root_disk']} GB, and the template {template.get('name')} needs {least} GB or more",
+            f"root_disk ({wish['root_disk']} GB) is too small: template {template.get('name')} requires at least {least} GB",
         )
 
 
@@ -78,7 +77,7 @@ def data_disk_of(lookup, wish):
     name, size = wish["name"], wish["data_disk"]
     if not wish["disk_offering"]:
         if size is not None:
-            lookup.problem(name, "data_disk sets a size, but disk_offering does not name a kind of disk: set it")
+            lookup.problem(name, "data_disk requires disk_offering to be set")
         return {}
     row = lookup.find(
         name,
@@ -92,11 +91,12 @@ def data_disk_of(lookup, wish):
     fixed = integer(row.get("disksize")) or None
     if boolean(row.get("iscustomized")) is True:
         if not size or size < 1:
-            lookup.problem(name, f"the disk offering {row.get('name')} leaves its size open: set data_disk, in GB")
+            lookup.problem(name, f"disk offering {row.get('name')} has a custom size: set data_disk to the size in GB")
         return {"diskofferingid": text(row.get("id")), "size": size}
     if size is not None and fixed is not None and size != fixed:
         lookup.problem(
-            name, f"the disk offering {row.get('name')} has {fixed} GB, and data_disk is {size}: leave it out"
+            name,
+            f"data_disk ({size} GB) conflicts with disk offering {row.get('name')}, which is fixed at {fixed} GB: remove data_disk",
         )
     return {"diskofferingid": text(row.get("id"))}
 
@@ -108,10 +108,10 @@ def user_data_of(lookup, wish, method):
     limit = USER_DATA_LIMITS[method]
     encoded = encoded_user_data(wish["user_data"], min(limit, USUAL_LIMIT))
     if len(encoded) > limit:
-        remedy = " or send requests by POST" if method == "get" else ""
+        remedy = " or set `method: post`" if method == "get" else ""
         lookup.problem(
             wish["name"],
-            f"its user data has {len(encoded)} bytes when compressed and encoded, and requests sent by {method.upper()} "
-            f"carry {limit}: shorten it{remedy}",
+            f"user_data is {len(encoded)} bytes after compression and encoding, which exceeds the {limit}-byte limit "
+            f"for {method.upper()} requests: shorten it{remedy}",
         )
     return encoded

@@ -50,14 +50,15 @@ def find_template(lookup, machine, wanted, zone_id, scope):
         ready = [row for row in found if boolean(row.get("isready")) is not False]
         if found and not ready:
             lookup.problem(
-                machine, f"the template {str(wanted)!r} is not ready in this zone yet: wait, or choose another"
+                machine,
+                f"template {str(wanted)!r} is not ready in this zone yet: try again later, or use a different template",
             )
             return None
         if len(ready) > 1 and newest(ready) is None:
             lookup.problem(
                 machine,
-                f"the template {str(wanted)!r} is ambiguous. Give one of the ids: {listed(ready, DESCRIBED)}. (The cloud does "
-                "not say which is the newest.)",
+                f"template name {str(wanted)!r} is ambiguous, and the newest match cannot be determined. "
+                f"Specify one of these IDs: {listed(ready, DESCRIBED)}.",
             )
             return None
         if ready:
@@ -69,6 +70,6 @@ def find_template(lookup, machine, wanted, zone_id, scope):
             return row
     lookup.problem(
         machine,
-        f"There is no template {str(wanted)!r} that this key can see. {near(wanted, [row.get('name') for row in known])}",
+        f"Template {str(wanted)!r} not found or not visible to this API key. {near(wanted, [row.get('name') for row in known])}",
     )
     return None

@@ -60,7 +60,9 @@ class Resolver(Lookup):
         if zone is None:
             return None
         if str(zone.get("allocationstate")).lower() == "disabled":
-            self.problem(name, f"the zone {zone.get('name')} is disabled and takes no machines now: choose another one")
+            self.problem(
+                name, f"zone {zone.get('name')} is disabled and is not accepting new machines: use a different zone"
+            )
         template = find_template(self, name, wish["template"], zone["id"], self._scope) if wish["template"] else None
         size = size_of(self, wish, offering) if offering else {}
         data_disk = data_disk_of(self, wish)
@@ -115,17 +117,19 @@ class Resolver(Lookup):
         """CloudStack refuses all tags of a machine, which runs by then, if it takes one of them not."""
         found = super().tags(wish, cluster)
         for key in [key for key, value in found.items() if not value]:
-            self.problem(wish["name"], f"the tag {key!r} is empty: give it a value, or leave it out")
+            self.problem(wish["name"], f"tag {key!r} is empty: set a value or remove the tag")
         same = [key.lower() for key in found]
         if double := sorted(key for key in found if same.count(key.lower()) > 1):
-            self.problem(wish["name"], f"the tags {' and '.join(double)} are the same to CloudStack: leave one out")
+            self.problem(
+                wish["name"], f"tags {' and '.join(double)} differ only in case, which CloudStack ignores: remove one"
+            )
         return found
 
     def tag_problem(self, key, value):
         longest = max(len(key), len(value))
         if longest <= LONGEST_TAG:
             return ""
-        return f"it has {longest} characters, and CloudStack takes {LONGEST_TAG} in a tag: shorten it"
+        return f"too long ({longest} characters): CloudStack allows at most {LONGEST_TAG} in a tag key or value"
 
     def _many(self, machine, kind, names, command, **params):
         if not names:
@@ -152,26 +156,29 @@ class Resolver(Lookup):
         try:
             found = ipaddress.ip_address(wish["address"])
         except ValueError:
-            self.problem(wish["name"], f"address: {wish['address']!r} is not an address. Give one such as 10.1.1.20")
+            self.problem(wish["name"], f"address: {wish['address']!r} is not a valid IP address (example: 10.1.1.20)")
             return None
         try:
             inside = not cidr or found in ipaddress.ip_network(cidr, strict=False)
         except ValueError:
             inside = True  # The cloud tells no network that it could be compared with.
         if not inside:
-            self.problem(wish["name"], f"the address {found} is not in the network {networks[0].get('name')} ({cidr})")
+            self.problem(wish["name"], f"address {found} is not in network {networks[0].get('name')} ({cidr})")
         if networks and str(found) == text(networks[0].get("gateway")):
-            self.problem(wish["name"], f"the address {found} is that of the network's gateway: give another one")
+            self.problem(wish["name"], f"address {found} is the network gateway: use a different address")
         place = (text(networks[0].get("id")) if networks else None, found)
         if self._addresses.setdefault(place, wish["name"]) != wish["name"]:
-            self.problem(wish["name"], f"{self._addresses[place]} has the address {found} as well: give another one")
+            self.problem(
+                wish["name"], f"address {found} is also assigned to {self._addresses[place]}: use a different address"
+            )
         return str(found)
 
     def _networks(self, wish, zone):
         name = wish["name"]
         if wish["networks"] and zone.get("networktype") == "Basic":
             self.problem(
-                name, f"the zone {zone.get('name')} is a Basic one and has no networks to choose from: leave them out"
+                name,
+                f"zone {zone.get('name')} uses Basic networking, so networks cannot be selected: remove `networks`",
             )
             return []
         found = []
@@ -181,9 +188,9 @@ class Resolver(Lookup):
             if vpc:
                 tiers = sorted(str(row.get("name")) for row in listed if text(row.get("vpcid")) == text(vpc["id"]))
                 remedy = (
-                    f"name one of its tiers: {', '.join(tiers)}"
+                    f"specify one of its tiers ({', '.join(tiers)})"
                     if tiers
-                    else "it has no tier yet: make one in the cloud"
+                    else "create a tier in the VPC first, then specify that tier"
                 )
                 self.problem(name, f"{wanted} is a VPC, not a network: {remedy}")
             elif row := self.find(name, "network", wanted, listed, ("id", "displaytext", "type", "cidr")):
@@ -199,7 +206,7 @@ class Resolver(Lookup):
         if services and "UserData" not in services:
             self.problem(
                 machine,
-                f"the network {network.get('name')} has no service UserData, from which a machine gets its ssh key: put another network first",
+                f"network {network.get('name')} does not provide the UserData service, which delivers SSH keys and user data: list a different network first",
             )
 
     def _vpc(self, wanted, zone):
@@ -216,8 +223,8 @@ class Resolver(Lookup):
         if (names or self._group) and boolean(zone.get("securitygroupsenabled")) is not True:
             self.problem(
                 wish["name"],
-                f"the zone {zone.get('name')} has no security groups: leave them out, name its networks, and set "
-                "public_access, which is for isolated networks and VPC tiers",
+                f"zone {zone.get('name')} does not support security groups: remove them, list an isolated network or VPC tier "
+                "in `networks`, and set public_access",
             )
             return []
         return self._many(wish["name"], "security group", names, "listSecurityGroups")

@@ -26,8 +26,8 @@ class KeyPair(access.KeyPair):
         if self.row is None and not KEY_NAME.fullmatch(self.name):
             raise Problems(
                 [
-                    f"key_pair: {self.name!r} is not a valid name for an ssh key at Exoscale: use letters, digits, full stops, hyphens and "
-                    "underscores, a letter or digit first, 255 at most"
+                    f"key_pair: {self.name!r} is not a valid Exoscale SSH key name: use up to 255 letters, digits, dots, hyphens and "
+                    "underscores, starting with a letter or digit"
                 ]
             )
 
@@ -40,7 +40,7 @@ class KeyPair(access.KeyPair):
 
 
 class SecurityGroup(access.SecurityGroup):
-    held = "Something at Exoscale still uses it: remove that, and run again."
+    held = "Another Exoscale resource is still using the group: remove that resource and run again."
 
     def __init__(self, client, known, wish, cluster, on_progress):
         self._known = known

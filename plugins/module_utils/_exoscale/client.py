@@ -32,7 +32,7 @@ else:
     HAS_LIBRARY = True
 
 TESTED_LIBRARY = "0.16.4"
-PAGE_REMEDIES = {None: "Check the endpoint, and HTTPS_PROXY and NO_PROXY."}
+PAGE_REMEDIES = {None: "Check the endpoint, HTTPS_PROXY and NO_PROXY."}
 
 
 def from_options(options, log=None, seconds=None):
@@ -70,7 +70,7 @@ class Exoscale(Client):
         if self._zones is None:
             rows = self.list("list-zones")
             if not rows or not all(isinstance(row, dict) and row.get("name") for row in rows):
-                raise ExoscaleError("list-zones", "the answer does not name the zones", "Check the endpoint.")
+                raise ExoscaleError("list-zones", "the response has no valid zone list", "Check the endpoint.")
             self._zones = rows
         return self._zones
 
@@ -84,7 +84,7 @@ class Exoscale(Client):
         answer = self.call(operation, zone, **params)
         rows = answer.get(operation[len("list-") :])
         if not isinstance(rows, list):
-            raise ExoscaleError(operation, "the answer holds no list", "Check the endpoint.")
+            raise ExoscaleError(operation, "the response contains no list", "Check the endpoint.")
         self._log(f"{operation}: {len(rows)} rows")
         return rows
 
@@ -96,8 +96,8 @@ class Exoscale(Client):
         job = Operation(operation, answer.get("id"), resource, zone)
         job.result = self._result(job, answer)
         if job.result is None and not job.jobid:
-            text = said_in(answer) or "the answer names no operation to wait for"
-            job.result = ExoscaleError(operation, self._clean(text), "Run again to see the result.")
+            text = said_in(answer) or "the response has no operation ID"
+            job.result = ExoscaleError(operation, self._clean(text), "Run again to check the result.")
         return job
 
     def carry_out(self, operation, zone=None, label=None, on_progress=None, **params):
@@ -124,7 +124,7 @@ class Exoscale(Client):
             return self.settings.endpoint
         found = find_one("zone", zone, [{"id": row["name"], **row} for row in self.zones()]).get("api-endpoint")
         if not isinstance(found, str):
-            raise ExoscaleError("list-zones", f"the answer has no endpoint for the zone {zone}", "Run again.")
+            raise ExoscaleError("list-zones", f"the response has no endpoint for zone {zone}", "Run again.")
         return found
 
     def _library(self, zone):
@@ -182,10 +182,8 @@ class Exoscale(Client):
         return answer
 
     def _unknown_library(self):
-        text = f"the Python library exoscale {version('exoscale')} sends requests in a way that is not known here"
-        return ExoscaleError(
-            None, text, f"Install the version that this collection is tested with: exoscale=={TESTED_LIBRARY}."
-        )
+        text = f"version {version('exoscale')} of the exoscale Python library is not compatible with this collection"
+        return ExoscaleError(None, text, f"Install the tested version: exoscale=={TESTED_LIBRARY}.")
 
     def _refusal(self, operation, response):
         try:
@@ -214,6 +212,6 @@ class Exoscale(Client):
         error = network.from_exception(ExoscaleError, operation, exc, endpoint, self.settings.timeout, self._clean)
         if isinstance(exc, requests.exceptions.SSLError):
             error.remedy = (
-                "If a proxy has a CA of its own, name its certificate in REQUESTS_CA_BUNDLE; check the endpoint."
+                "Check the endpoint. If your proxy uses a private CA, set REQUESTS_CA_BUNDLE to the CA certificate."
             )
         return error

@@ -17,19 +17,19 @@ from ansible_collections.aurora.cluster.plugins.module_utils._clouds.errors impo
 
 # Requests are signed for ten minutes. A clock that is further off makes them expire before they arrive.
 CLOCK_SKEW = 240
-LIMIT = "The organisation's limit is reached: remove something, or ask Exoscale for a higher limit."
-PROTECTED = "It is protected against deletion: remove the protection (`exo compute instance update NAME --protection=false`) and run again."
-GONE = "It was removed meanwhile: run again."
+LIMIT = "The organisation has reached its quota: delete unused resources, or ask Exoscale to increase the quota."
+PROTECTED = "The instance has delete protection enabled: disable it (`exo compute instance update NAME --protection=false`) and run again."
+GONE = "The resource was deleted in the meantime: run again."
 # By the reason of an operation that failed.
 REASONS = {
-    "busy": "Another operation on it is still running: run again.",
-    "conflict": "Something else changed it, or holds it: run again.",
-    "forbidden": "The role of the key does not permit it: change the role's policy, or use another key.",
+    "busy": "Another operation on this resource is still running: run again.",
+    "conflict": "The resource was modified concurrently or is in use: run again.",
+    "forbidden": "The API key's role does not permit this operation: update the role policy, or use a different key.",
     "interrupted": "Run again.",
     "not-found": GONE,
-    "partial": "Part of it was done: run again.",
+    "partial": "The operation was only partially completed: run again.",
     "unavailable": (
-        "Exoscale has no room for it now: try later, another zone, a smaller offering, or fewer machines kept apart."
+        "Exoscale has insufficient capacity: try again later, or use a different zone, a smaller offering or smaller anti-affinity groups."
     ),
 }
 
@@ -47,15 +47,15 @@ def _by_text(text):
 
 def _remedy(operation, status, text, headers, settings, now):
     if status == 429:
-        return "Run fewer programs with the keys of this organisation at the same time."
+        return "Run fewer concurrent API clients in this organisation."
     if remedy := _by_text(text):
         return remedy
     if status in (401, 403):
         skew = clock_skew(headers, now)
         if skew is not None and abs(skew) > CLOCK_SKEW:
             way = "ahead of" if skew > 0 else "behind"
-            return f"This machine's clock is {abs(skew):.0f} s {way} the server's, and signed requests expire: set it right."
-        return f"Check the key (from {settings.origin('key')}) and its secret, and that the key's role permits {operation}."
+            return f"The local clock is {abs(skew):.0f} s {way} the server clock, which invalidates signed requests: synchronise the clock."
+        return f"Check the API key (from {settings.origin('key')}) and its secret, and that the key's role permits {operation}."
     if status == 404:
         named = operation.startswith(("get-", "update-", "start-", "delete-", "attach-"))
         return GONE if named else f"Check the endpoint {settings.endpoint}."
@@ -75,9 +75,11 @@ def from_answer(operation, status, headers, text, settings, now):
 def from_operation(operation, answer, text):
     """The error of an operation that ended in failure or timeout. `text` is its message, without secrets."""
     state, reason = answer.get("state"), rows.text(answer.get("reason"))
-    remedy = _by_text(text) or REASONS.get(reason, f"Give Exoscale's support the operation {answer.get('id')}.")
+    remedy = _by_text(text) or REASONS.get(
+        reason, f"Contact Exoscale support and quote operation ID {answer.get('id')}."
+    )
     if state == "timeout":
-        remedy = "Exoscale took too long: run again to see the result."
+        remedy = "The operation timed out at Exoscale: run again to check the result."
     code = ", ".join(filter(None, (state, reason)))
     # What took too long may still come to an end.
     return ExoscaleError(operation, text or "no reason given", remedy, code, outcome_unknown=state == "timeout")

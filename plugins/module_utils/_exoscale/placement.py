@@ -28,8 +28,8 @@ class AntiAffinity(spread.AntiAffinity):
         if len(self.wanted) > LARGEST_GROUP:
             raise Problems(
                 [
-                    f"spread: {len(self.wanted)} machines would be in {self.name}, and Exoscale keeps {LARGEST_GROUP} apart at "
-                    "most. Take their group out of spread, and name groups of your own as affinity_groups."
+                    f"spread: anti-affinity group {self.name} would have {len(self.wanted)} machines, but Exoscale allows at most {LARGEST_GROUP}. "
+                    "Remove the inventory group from `spread` and list your own anti-affinity groups in `affinity_groups`."
                 ]
             )
 
@@ -92,12 +92,12 @@ class Attachments(Part):
                 job = self._client.start(
                     f"attach-instance-to-{self._word}", machine.zone_id, id=row["id"], instance={"id": machine.id}
                 )
-                job.label = f"{machine.name} into the {self._kind} {row['name']}"
+                job.label = f"attachment of {machine.name} to {self._kind} {row['name']}"
                 jobs.append(job)
         results = self._client.wait(jobs, self._on_progress)
         failed = [f"{job.label}: {result}" for job, result in zip(jobs, results) if isinstance(result, CloudError)]
         if failed:
-            raise CloudError(None, f"could not put {'; '.join(failed)}")
+            raise CloudError(None, f"could not complete {'; '.join(failed)}")
 
 
 def names_of_rows(networks):

@@ -125,8 +125,8 @@ class ExoscaleProvider(provider.Provider):
                 coming.setdefault(group, []).append(step.name)
         sizes = {group: len({*self._catalogue.members(group)} - going) for group in coming}
         return [
-            f"{', '.join(names)}: the anti-affinity group {group} has {sizes[group]} machines, and Exoscale keeps {LARGEST_GROUP} "
-            "apart at most: leave some out of it"
+            f"{', '.join(names)}: anti-affinity group {group} would have {sizes[group] + len(names)} machines ({sizes[group]} existing), "
+            f"but Exoscale allows at most {LARGEST_GROUP}: assign fewer machines to this group"
             for group, names in coming.items()
             if sizes[group] + len(names) > LARGEST_GROUP
         ]
@@ -137,7 +137,9 @@ class ExoscaleProvider(provider.Provider):
             for row in self.client.list("list-instances", zone):
                 if not isinstance(row, dict) or not row.get("id"):
                     raise ExoscaleError(
-                        "list-instances", f"the zone {zone} lists an instance that has no id", "Run again."
+                        "list-instances",
+                        f"the response for zone {zone} contains an instance without an ID",
+                        "Run again.",
                     )
                 found.append(self._machine(row, zone))
         self._listed = {machine.id: machine for machine in found}

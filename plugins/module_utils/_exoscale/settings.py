@@ -21,7 +21,7 @@ def _endpoint(text):
         # Such as half an IPv6 address.
         parts = urlsplit("")
     if parts.scheme not in ("http", "https") or not parts.hostname or parts.username or parts.query or parts.fragment:
-        raise ValueError(f"It has to be a URL such as {ENDPOINT}.")
+        raise ValueError(f"Expected a URL such as {ENDPOINT}.")
     return str(text).strip().rstrip("/")
 
 
@@ -32,7 +32,7 @@ def _seconds(low):
         except ValueError:
             number = float("nan")
         if not low <= number < float("inf"):
-            raise ValueError(f"It has to be a number of seconds, {low:g} or more.")
+            raise ValueError(f"Expected a number of seconds (at least {low:g}).")
         return number
 
     return convert
@@ -42,7 +42,7 @@ def _credential(text):
     # A file may begin with a byte-order mark.
     text = str(text).replace("\ufeff", "").strip()
     if not text.isascii() or not text.isprintable():
-        raise ValueError("It has to be of letters, digits and the usual signs: copy it again.")
+        raise ValueError("Expected printable ASCII characters only: copy the value again.")
     return text
 
 
@@ -74,11 +74,9 @@ def resolve(options, environ=None):
             values[option] = value if value is None else convert(value)
         except ValueError as error:
             shown = "" if option in ("key", "secret") else f" {str(value)!r}"
-            raise ExoscaleError(None, f"the value{shown} of {origins[option]} cannot be used", str(error)) from None
+            raise ExoscaleError(None, f"invalid value{shown} for {origins[option]}", str(error)) from None
     missing = [option for option in ("key", "secret") if not values[option]]
     if missing:
-        names = " and ".join(f"`{name}` or {SETTINGS[name][0]}" for name in missing)
-        raise ExoscaleError(
-            None, f"the {' and the '.join(missing)} of an Exoscale API key is not given", f"Give {names}."
-        )
+        names = " and ".join(f"`{name}` (or {SETTINGS[name][0]})" for name in missing)
+        raise ExoscaleError(None, f"missing Exoscale API {' and '.join(missing)}", f"Set {names}.")
     return Settings("Exoscale", values, origins)

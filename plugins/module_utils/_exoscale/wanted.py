@@ -104,7 +104,7 @@ class Resolver(Lookup):
     def tag_problem(self, key, value):
         if LABEL.fullmatch(value) or (key, value) in self._catalogue.labels(self._zones):
             return ""
-        return f"Exoscale accepts no label {value!r}: use letters, digits and * + ! - _ ?, 128 at most, and no digit at the beginning"
+        return f"{value!r} is not a valid Exoscale label value: use up to 128 letters, digits and symbols (* + ! - _ ?), not starting with a digit"
 
     def machine(self, wish, spread):
         """The Wanted of one wish, or None. `spread` are names of anti-affinity groups that it comes into besides its own."""
@@ -124,7 +124,8 @@ class Resolver(Lookup):
         if zone not in self._zones:
             # Each run would make it again, and none would remove it.
             self.problem(
-                name, f"`zones` leaves out its zone {zone}, so it would not be found again: add the zone there"
+                name,
+                f"zone {zone} is not listed in `zones`, so later runs would not find the machine: add the zone to `zones`",
             )
         self._check_offering(wish, offering, zone)
         template = self._template(wish, zone, key_pair)
@@ -177,18 +178,19 @@ class Resolver(Lookup):
         memory = memory_of(offering)
         if offering not in usable:
             self.problem(
-                wish["name"], f"the zone {zone} has no {offering['name']}. {_offer(usable, wish['least_memory'])}"
+                wish["name"],
+                f"offering {offering['name']} is not available in zone {zone}. {_offer(usable, wish['least_memory'])}",
             )
         elif offering.get("authorized") is False:
             self.problem(
                 wish["name"],
-                f"the offering {offering['name']} is not open to your organisation: ask Exoscale's support for it. "
+                f"offering {offering['name']} is not enabled for your organisation: ask Exoscale support to enable it. "
                 f"{_offer(usable, wish['least_memory'])}",
             )
         elif memory is not None and memory < wish["least_memory"]:
             self.problem(
                 wish["name"],
-                f"the offering {offering['name']} has {memory} MB of memory, and {wish['least_memory']} MB are needed. "
+                f"offering {offering['name']} has only {memory} MB of memory, but {wish['least_memory']} MB is required. "
                 f"{_offer(usable, wish['least_memory'])}",
             )
 
@@ -203,7 +205,7 @@ class Resolver(Lookup):
         if template and key_pair and template.get("ssh-key-enabled") is False:
             self.problem(
                 wish["name"],
-                f"the template {template.get('name')} accepts no ssh keys: choose another, or leave the key pair out",
+                f"template {template.get('name')} does not support SSH keys: use a different template, or remove `key_pair`",
             )
         return template
 
@@ -213,8 +215,7 @@ class Resolver(Lookup):
         if not least <= wanted <= LARGEST_DISK:
             self.problem(
                 wish["name"],
-                f"root_disk is {wanted} GB, and the template {template.get('name')} needs {least} GB or more, "
-                f"{LARGEST_DISK} GB at most",
+                f"root_disk ({wanted} GB) must be between {least} and {LARGEST_DISK} GB for template {template.get('name')}",
             )
         return wanted
 
@@ -226,7 +227,7 @@ class Resolver(Lookup):
         if len(encoded) > USER_DATA_LIMIT:
             self.problem(
                 wish["name"],
-                f"its user data has {len(encoded)} bytes when compressed and encoded, and Exoscale takes {USER_DATA_LIMIT}: "
+                f"user_data is {len(encoded)} bytes after compression and encoding, which exceeds Exoscale's {USER_DATA_LIMIT}-byte limit: "
                 "shorten it",
             )
         return encoded
@@ -243,4 +244,4 @@ def _offer(offerings, least_memory):
     enough = [row for row in offerings if row.get("authorized") is not False and (memory_of(row) or 0) >= least_memory]
     names = [row["name"] for row in sorted(enough, key=lambda row: memory_of(row) or 0)]
     more = f" and {len(names) - 5} more" if len(names) > 5 else ""
-    return f"Large enough: {', '.join(names[:5]) or 'none'}{more}."
+    return f"Offerings with enough memory: {', '.join(names[:5]) or 'none'}{more}."

@@ -74,21 +74,22 @@ class Grouping(Constructable):
             try:
                 self._add_host_to_keyed_groups([keyed], known, name, self.get_option("strict"), fetch_hostvars=False)
             except Exception as exc:
-                hint = " A number has to pass through `| string`." if "Invalid group name" in str(exc) else ""
+                hint = " Convert numbers with `| string`." if "Invalid group name" in str(exc) else ""
                 said = keyed if isinstance(keyed, dict) else {"key": keyed}
-                below = f" below {said['parent_group']}" if said.get("parent_group") else ""
+                below = f" under {said['parent_group']}" if said.get("parent_group") else ""
                 self._failed("keyed_groups", f"{said.get('key')}{below}", name, f"{exc}{hint}")
 
     def _failed(self, option, what, name, exc):
         if self.get_option("strict"):
-            raise ValueError(f"`{option}` {what!r} fails for machine {name}: {exc}") from None
+            raise ValueError(f"`{option}` entry {what!r} failed for machine {name}: {exc}") from None
         self._failures.setdefault((option, what), []).append((name, exc))
 
     def _tell_failures(self, hosts):
         """A variable that now and then cannot be had is usual; one that never can is a mistake, and so is any other failure."""
         for (option, what), failures in self._failures.items():
             name, exc = failures[0]
-            text = f"`{option}` {what!r} fails for {len(failures)} machines, {name} for one: {exc}"
+            machines = f"machine {name}" if len(failures) == 1 else f"{len(failures)} machines, including {name}"
+            text = f"`{option}` entry {what!r} failed for {machines}: {exc}"
             if option not in ("compose", "groups") or len(failures) == hosts:
                 self.display.warning(text)
             else:

@@ -18,12 +18,12 @@ def condition(option, expression):
     if not expression:
         return None
     if jmespath is None:
-        raise ValueError(f"`{option}` needs a library. {missing_required_lib('jmespath')}")
+        raise ValueError(f"`{option}` requires jmespath. {missing_required_lib('jmespath')}")
     try:
         search = jmespath.compile(expression).search
     except (jmespath.exceptions.JMESPathError, TypeError) as exc:
         said = " ".join(str(exc).split())
-        raise ValueError(f"`{option}` is not a JMESPath expression: {said}") from None
+        raise ValueError(f"`{option}` is not a valid JMESPath expression: {said}") from None
 
     def true_for(row):
         found = search(row)
@@ -41,13 +41,13 @@ def check_tags(option, tags):
     """Raise ValueError if a requested tag or label has no value, or a value that YAML has converted."""
     for key, value in tags.items():
         if isinstance(value, dict) or value in (None, []):
-            raise ValueError(f"`{option}` has no value for {key!r}. Give a text or a list of texts.")
+            raise ValueError(f"`{option}` has no value for {key!r}. Specify a string or a list of strings.")
         for one in value if isinstance(value, (list, tuple)) else [value]:
             # YAML converts true, yes and 1.10, so the search would be for True or 1.1 and never match.
             if one is None or isinstance(one, (bool, float)):
                 said = "null" if one is None else str(one).lower()
                 raise ValueError(
-                    f"`{option}` needs text for {key!r}, but YAML reads the value as {said}. Put it in quotes."
+                    f"`{option}` requires a string for {key!r}, but YAML parsed the value as {said}. Quote the value."
                 )
 
 

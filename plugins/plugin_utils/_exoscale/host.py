@@ -25,7 +25,7 @@ def _card(network):
 def facts(row):
     """Return the facts of a machine. All keys are always present; None, an empty list or an empty map means unknown."""
     if not isinstance(row, dict):
-        raise OddMachine(f"the listing holds {type(row).__name__} where a machine should be")
+        raise OddMachine(f"the machine list contains an invalid entry of type {type(row).__name__}")
     template, kind = reference(row, "template"), reference(row, "instance-type")
     public = address(row.get("public-ip"), 4)
     default = {

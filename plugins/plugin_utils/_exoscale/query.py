@@ -43,7 +43,7 @@ def fetch(client, zones, tags, states, warn):
         try:
             listed = client.list("list-instances", zone)
         except ExoscaleError as error:
-            error.remedy = f"{error.remedy} `zones` can leave the zone {zone} out.".strip()
+            error.remedy = f"{error.remedy} To skip zone {zone}, list only the other zones in `zones`.".strip()
             raise
         wanted = [
             {**row, "zone": zone} if isinstance(row, dict) else row for row in listed if matches(row, tags, states)
@@ -52,7 +52,7 @@ def fetch(client, zones, tags, states, warn):
         machines += wanted
     if extras.refused:
         warn(
-            f"Machines lack what {', '.join(sorted(extras.refused))} would tell, such as private addresses and the user to log in as. "
+            f"Machine details such as private addresses and the login user may be missing because the API rejected {', '.join(sorted(extras.refused))}. "
             f"{next(iter(extras.refused.values()))}"
         )
     return machines

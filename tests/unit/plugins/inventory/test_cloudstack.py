@@ -138,26 +138,29 @@ def test_an_administrator_sees_all_accounts(double, read, monkeypatch):
 @pytest.mark.parametrize(
     ("options", "words"),
     [
-        ({"zones": ["advancd"]}, ["listZones", "no zone 'advancd'", "Near matches: advanced, advanced-sg"]),
-        ({"projects": ["blu"]}, ["no project 'blu'", "Near matches: blue"]),
-        ({"domain": "Elsewhere"}, ["no domain 'Elsewhere'", "There are: ROOT"]),
-        ({"account": "alice", "projects": ["blue"]}, ["`account` and `projects` exclude each other"]),
+        ({"zones": ["advancd"]}, ["listZones", "zone 'advancd' not found", "Similar names: advanced, advanced-sg"]),
+        ({"projects": ["blu"]}, ["project 'blu' not found", "Similar names: blue"]),
+        ({"domain": "Elsewhere"}, ["domain 'Elsewhere' not found", "Available: ROOT"]),
+        ({"account": "alice", "projects": ["blue"]}, ["`account` and `projects` are mutually exclusive"]),
         ({"tags": {"a": None}}, ["`tags` has no value for 'a'"]),
-        ({"tags": {"a": True}}, ["`tags` needs text for 'a', but YAML reads the value as true. Put it in quotes."]),
-        ({"tags": {"a": ["b", 1.10]}}, ["reads the value as 1.1."]),
-        ({"tags": {"a": [None]}}, ["reads the value as null."]),
-        ({"include": "zonename = 'x'"}, ["`include` is not a JMESPath expression"]),
+        (
+            {"tags": {"a": True}},
+            ["`tags` requires a string for 'a', but YAML parsed the value as true. Quote the value."],
+        ),
+        ({"tags": {"a": ["b", 1.10]}}, ["parsed the value as 1.1."]),
+        ({"tags": {"a": [None]}}, ["parsed the value as null."]),
+        ({"include": "zonename = 'x'"}, ["`include` is not a valid JMESPath expression"]),
         ({"exclude": "nosuch(name)", "strict": True}, ["`exclude`", "nosuch"]),
-        ({"hostnames": ["label"]}, ["`hostnames` cannot use 'label'", "tag:KEY"]),
-        ({"hostnames": []}, ["`hostnames` is empty"]),
-        ({"ansible_host": ["network"]}, ["`ansible_host` cannot use 'network'", "network:NETWORK"]),
-        ({"ansible_host": ["default:x"]}, ["`ansible_host` cannot use 'default:x'"]),
-        ({"cluster_address": ["port_forward:ssh"]}, ["`cluster_address` cannot use 'port_forward:ssh'"]),
-        ({"hostvars_prefix": ""}, ["`hostvars_prefix` is ''"]),
-        ({"hostvars_prefix": "my-"}, ["`hostvars_prefix` is 'my-'"]),
-        ({"group": "all"}, ["`group` is 'all'"]),
-        ({"cluster_group": "a b"}, ["`cluster_group` is 'a b'"]),
-        ({"key": "alice-key", "secret": "wrong-secret"}, ["(401)", "Check the key (from option `key`)"]),
+        ({"hostnames": ["label"]}, ["`hostnames` has an invalid entry 'label'", "tag:KEY"]),
+        ({"hostnames": []}, ["`hostnames` must not be empty"]),
+        ({"ansible_host": ["network"]}, ["`ansible_host` has an invalid entry 'network'", "network:NETWORK"]),
+        ({"ansible_host": ["default:x"]}, ["`ansible_host` has an invalid entry 'default:x'"]),
+        ({"cluster_address": ["port_forward:ssh"]}, ["`cluster_address` has an invalid entry 'port_forward:ssh'"]),
+        ({"hostvars_prefix": ""}, ["`hostvars_prefix`: '' is not a valid"]),
+        ({"hostvars_prefix": "my-"}, ["`hostvars_prefix`: 'my-' is not a valid"]),
+        ({"group": "all"}, ["`group`: 'all' is not a valid"]),
+        ({"cluster_group": "a b"}, ["`cluster_group`: 'a b' is not a valid"]),
+        ({"key": "alice-key", "secret": "wrong-secret"}, ["(401)", "Check the API key (from option `key`)"]),
     ],
     ids=str,
 )
@@ -190,18 +193,20 @@ def test_a_file_without_credentials_says_where_they_could_be(read, monkeypatch, 
     monkeypatch.chdir(tmp_path)
     for name in ("ENDPOINT", "KEY", "SECRET"):
         monkeypatch.delenv(f"CLOUDSTACK_{name}", raising=False)
-    with pytest.raises(AnsibleParserError, match=r"cloudstack\.yml: The CloudStack connection lacks endpoint and key"):
+    with pytest.raises(
+        AnsibleParserError, match=r"cloudstack\.yml: Missing CloudStack connection settings: endpoint, key"
+    ):
         read()
 
 
 def test_a_retired_endpoint_and_a_proxy_are_told_apart(double, read):
     double.server.answers = "retired"
-    with pytest.raises(AnsibleParserError, match=r"This API is deprecated.*\(403\)\. .*Exoscale closed"):
+    with pytest.raises(AnsibleParserError, match=r"This API is deprecated.*\(403\)\. .*Exoscale shut down"):
         read()
     double.server.intercept = None
     double.server.answers = "cloudstack"
     double.server.intercept = lambda command, params: (200, "text/html", "<title>Captive portal</title>")
-    with pytest.raises(AnsibleParserError, match="saying 'Captive portal'"):
+    with pytest.raises(AnsibleParserError, match="API response: 'Captive portal'"):
         read()
 
 
@@ -220,9 +225,7 @@ def test_two_machines_of_one_name_are_both_there(double, read):
     rows = [double.add_machine("web", zone="basic"), double.add_machine("web", zone="advanced")]
     seen = read()
     assert seen.names == sorted(f"web-{row['id'][:8]}" for row in rows)
-    assert seen.warnings == [
-        "Several machines are called web. They are listed with their ids, or with numbers, after the name."
-    ]
+    assert seen.warnings == ["Multiple machines are named web; appending an ID or a number to each name."]
 
 
 def test_two_machines_of_one_name_without_ids_are_both_there(double, read):
@@ -232,7 +235,7 @@ def test_two_machines_of_one_name_without_ids_are_both_there(double, read):
     assert seen.names == ["web", "web-2"]
     assert {seen.vars(name)["cloudstack_zone"] for name in seen.names} == {"basic", "advanced"}
     [warning] = seen.warnings
-    assert warning.startswith("Several machines are called web.")
+    assert warning.startswith("Multiple machines are named web;")
 
 
 @pytest.mark.parametrize("method", ["POST", "Get"])
@@ -244,9 +247,7 @@ def test_the_method_may_be_spelled_in_capitals(double, read, monkeypatch, method
 
 def test_a_method_that_there_is_not_is_refused_by_the_name_of_its_variable(double, read, monkeypatch):
     monkeypatch.setenv("CLOUDSTACK_METHOD", "put")
-    with pytest.raises(
-        AnsibleParserError, match=r"'put' of CLOUDSTACK_METHOD cannot be used\. It has to be get or post"
-    ):
+    with pytest.raises(AnsibleParserError, match=r"Invalid value 'put' for CLOUDSTACK_METHOD\. Expected get or post"):
         read()
 
 
@@ -262,7 +263,7 @@ def test_an_address_carries_no_text_along(double, read, text):
 def test_two_machines_of_one_name_are_refused_if_asked(double, read):
     for zone in ("basic", "advanced"):
         double.add_machine("web", zone=zone)
-    with pytest.raises(AnsibleParserError, match=r"several machines are called web\. .*hostnames.*duplicate_names"):
+    with pytest.raises(AnsibleParserError, match=r"duplicate machine names: web\. .*hostnames.*duplicate_names"):
         read(duplicate_names="refuse")
 
 

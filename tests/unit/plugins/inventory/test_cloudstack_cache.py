@@ -69,7 +69,7 @@ def test_another_endpoint_has_another_entry(double, read, tmp_path, monkeypatch)
     monkeypatch.setattr(client, "READ_RETRIES", 0)
     double.add_machine("m")
     read(**cached(tmp_path))
-    with pytest.raises(AnsibleParserError, match="no connection"):
+    with pytest.raises(AnsibleParserError, match="cannot reach"):
         read(**cached(tmp_path, endpoint="http://127.0.0.1:9/client/api", timeout=1))
 
 

@@ -54,18 +54,20 @@ def test_so_may_every_option_of_the_connection(double, variables, read, tmp_path
     variables(**more)
     assert read(text).names == ["mine"]
     variables(**{**more, "dangerous_no_tls_verify": True})
-    with pytest.raises(AnsibleParserError, match="turns certificate checks off"):
+    with pytest.raises(AnsibleParserError, match="disables certificate verification"):
         read(text)
 
 
 def test_without_them_the_error_names_the_variable(variables, read):
-    with pytest.raises(AnsibleParserError, match=r"cannot be filled in: 'instances_cloudstack_cluster' is undefined"):
+    with pytest.raises(
+        AnsibleParserError, match=r"cannot render the template in `tags`: 'instances_cloudstack_cluster' is undefined"
+    ):
         read(FILE)
 
 
 def test_without_credentials_the_error_names_what_is_missing(variables, read):
     variables(instances_cloudstack_key="", instances_cloudstack_secret="")
-    with pytest.raises(AnsibleParserError, match="lacks key and secret"):
+    with pytest.raises(AnsibleParserError, match="Missing CloudStack connection settings: key, secret"):
         read(FILE)
 
 

@@ -23,8 +23,8 @@ def test_an_expression_that_always_fails_is_told_once(double, read):
         double.add_machine(name)
     seen = read(compose={"x": "nosuch.thing"}, groups={"y": "cloudstack_memory_mb"})
     assert len(seen.warnings) == 2
-    assert "`compose` 'x' fails for 2 machines, a for one" in seen.warnings[0]
-    assert "`groups` 'y' fails for 2 machines" in seen.warnings[1]
+    assert "`compose` entry 'x' failed for 2 machines, including a" in seen.warnings[0]
+    assert "`groups` entry 'y' failed for 2 machines" in seen.warnings[1]
 
 
 def test_an_expression_that_fails_now_and_then_is_not(double, read):
@@ -57,8 +57,8 @@ def test_a_number_as_a_group_says_what_to_do(double, read):
     seen = read(keyed_groups=[{"key": "cloudstack_cpus"}, {"key": "cloudstack_zone", "prefix": "zone"}])
     assert seen.groups["zone_basic"] == ["m"]
     [warning] = seen.warnings
-    assert "`keyed_groups` 'cloudstack_cpus' fails for 1 machines, m for one" in warning
-    assert "A number has to pass through" in warning
+    assert "`keyed_groups` entry 'cloudstack_cpus' failed for machine m:" in warning
+    assert "Convert numbers with" in warning
 
 
 def keyed_below(parent):
@@ -72,7 +72,7 @@ def test_a_tag_that_would_put_a_group_into_itself_costs_a_warning(double, read):
     assert seen.names == ["good", "odd"]
     assert (seen.groups["red"], seen.groups["zookeeper"], seen.groups["mesos_slave"]) == (["good"], ["good"], ["odd"])
     [warning] = seen.warnings
-    assert "`keyed_groups` 'cloudstack_tags.team below teams' fails for 1 machines, odd for one" in warning
+    assert "`keyed_groups` entry 'cloudstack_tags.team under teams' failed for machine odd:" in warning
     with pytest.raises(AnsibleParserError, match="machine odd"):
         read(keyed_groups=keyed_below("teams"), strict=True)
 
@@ -91,8 +91,8 @@ def test_a_role_above_the_cluster_costs_a_warning(double, read):
     assert seen.names == ["good", "odd"]
     assert (seen.groups["zookeeper"], seen.groups["mesos_slave"]) == (["good"], ["odd"])
     [warning] = seen.warnings
-    assert "`role_tag` 'production' fails for 1 machines, odd for one" in warning
-    with pytest.raises(AnsibleParserError, match="`role_tag` 'production' fails for machine odd"):
+    assert "`role_tag` entry 'production' failed for machine odd:" in warning
+    with pytest.raises(AnsibleParserError, match="`role_tag` entry 'production' failed for machine odd"):
         read(before=before, strict=True)
 
 
@@ -101,5 +101,5 @@ def test_a_filter_that_fails_on_a_machine_is_not_true_for_it(double, read):
     double.add_machine("b")
     included = read(include="starts_with(group, 'w')")
     assert included.names == ["a"]
-    assert "`include` \"starts_with(group, 'w')\" fails for 1 machines, b for one" in included.warnings[0]
+    assert "`include` entry \"starts_with(group, 'w')\" failed for machine b:" in included.warnings[0]
     assert read(exclude="starts_with(group, 'w')").names == ["b"]

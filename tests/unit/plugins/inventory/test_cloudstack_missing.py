@@ -17,7 +17,7 @@ def test_a_misspelt_account_is_told(double, read):
     double.add_machine("m")
     seen = read(account="alise")
     assert seen.names == []
-    assert seen.warnings == ["None of 1 machines belongs to the account 'alise'. Near matches: alice."]
+    assert seen.warnings == ["No machines belong to account 'alise' (1 checked). Similar names: alice."]
 
 
 @pytest.mark.parametrize("code", [432, 531])
@@ -27,12 +27,12 @@ def test_forwarded_ports_that_are_not_told_cost_no_machine(double, read, code):
     seen = read(ansible_host=["port_forward", "public", "default"])
     assert seen.names == ["m"]
     [warning] = seen.warnings
-    assert "Forwarded ports are not known" in warning
+    assert "Cannot list port forwarding rules" in warning
     assert f"not for you ({code})" in warning
 
 
 def test_domains_of_one_name_are_told_apart(double, read):
     for parent in "ab":
         double.cloud.add("domain", {"id": f"id-{parent}", "name": "dev", "path": f"ROOT/{parent}/dev"})
-    with pytest.raises(AnsibleParserError, match=r"the ids: id-a \(ROOT/a/dev\), id-b \(ROOT/b/dev\)"):
+    with pytest.raises(AnsibleParserError, match=r"these IDs: id-a \(ROOT/a/dev\), id-b \(ROOT/b/dev\)"):
         read(domain="dev")

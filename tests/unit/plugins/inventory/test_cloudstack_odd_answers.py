@@ -29,10 +29,10 @@ def test_a_list_shorter_than_its_count_is_told(double, read, count, names):
     listed(double, [{"id": name, "name": name, "state": "Running"} for name in names], count)
     seen = read()
     assert seen.names == names
-    short = [warning for warning in seen.warnings if "counts" in warning]
+    short = [warning for warning in seen.warnings if "incomplete" in warning]
     assert short == [
-        f"The answer to listVirtualMachines is incomplete: the cloud counts {count} but lists {len(names)}, each time. "
-        "The missing ones are unknown: run again, and report it to the provider if it happens again."
+        f"The listVirtualMachines response is incomplete: the API reported a total of {count} but returned {len(names)} on repeated attempts. "
+        "Run again, and contact your cloud provider if the problem persists."
     ]
 
 
@@ -51,7 +51,7 @@ def test_pages_that_repeat_rows_and_hide_others_are_told(double, read):
     double.server.alter = alter
     seen = read()
     assert len(seen.names) == 990
-    assert any("the cloud counts 1000 but lists 990" in warning for warning in seen.warnings)
+    assert any("the API reported a total of 1000 but returned 990" in warning for warning in seen.warnings)
 
 
 def test_a_list_that_is_known_to_lack_something_is_not_kept(double, read, tmp_path):
@@ -68,7 +68,7 @@ def test_a_machine_without_a_name_is_not_blamed_on_conditions(double, read):
     seen = read()
     assert seen.names == []
     [warning] = [warning for warning in seen.warnings if "hides" not in warning]
-    assert "machine without a name (without an id) has no usable name" in warning
+    assert "machine <unnamed> (no ID) has no usable host name" in warning
 
 
 @pytest.mark.parametrize("option", ["include", "exclude"])
@@ -76,7 +76,7 @@ def test_a_condition_that_nothing_passes_is_named(double, read, option):
     double.add_machine("m")
     expression = "name == 'x'" if option == "include" else "name == 'm'"
     [warning] = read(**{option: expression}).warnings
-    assert warning == f"None of 1 machines matches `{option}`."
+    assert warning == f"No machines remain after filtering with `{option}` (1 checked)."
 
 
 def test_a_machine_without_a_name_is_called_by_its_id(double, read):
@@ -84,16 +84,16 @@ def test_a_machine_without_a_name_is_called_by_its_id(double, read):
     seen = read()
     assert seen.names == ["84752707-aaaa"]
     [warning] = seen.warnings
-    assert "machine without a name (84752707-aaaa) has no address" in warning
+    assert "machine <unnamed> (84752707-aaaa) has no address" in warning
 
 
 @pytest.mark.parametrize(
     ("said", "words"),
     [
-        ([], "answered JSON with a list where an object should be"),
-        (None, "answered JSON with nothing where an object should be"),
+        ([], "returned an array instead of a JSON object"),
+        (None, "returned null instead of a JSON object"),
         ({"errorcode": 431, "errortext": ""}, "the server gave no reason (431)"),
-        ({"errorcode": 531, "errortext": "no"}, "lacks the permission"),
+        ({"errorcode": 531, "errortext": "no"}, "does not have the required permission"),
         ({"errorcode": 530, "cserrorcode": 4250, "errortext": "Internal"}, "(cserrorcode 4250)"),
     ],
 )
@@ -111,7 +111,7 @@ def test_a_shape_that_nobody_thought_of_is_still_a_sentence(double, read, monkey
 
     double.add_machine("m")
     monkeypatch.setattr(cloudstack, "facts", lambda row, forwards: row["surprise"])
-    with pytest.raises(AnsibleParserError, match="answer is not understood") as caught:
+    with pytest.raises(AnsibleParserError, match="cannot process the cloud API response") as caught:
         read()
     assert "surprise" not in str(caught.value)
 
@@ -142,7 +142,7 @@ def test_a_machine_whose_state_is_not_told_is_listed_with_a_warning(double, read
     listed(double, [{**SAMPLE, "state": state}])
     seen = read(states=states)
     assert seen.names == ["m1"]
-    assert seen.warnings == ["machine 'm1' (a) has no known state. It is still listed."]
+    assert seen.warnings == ["machine 'm1' (a) has an unknown state; adding it to the inventory anyway."]
 
 
 def test_a_machine_whose_zone_is_not_told_is_listed(double, read):
@@ -154,7 +154,7 @@ def test_machines_whose_tags_are_not_told_are_missing_with_a_warning(double, rea
     listed(double, [{**SAMPLE, "tags": None}])
     seen = read(tags={"aurora_cluster": "blue"})
     assert seen.names == []
-    assert "1 machines are left out, because the cloud does not return their tags" in seen.warnings[0]
+    assert "Skipping machines for which the cloud API returned no tags (1 in total)" in seen.warnings[0]
 
 
 @pytest.mark.parametrize(

@@ -112,7 +112,9 @@ def test_11_an_account_without_projects_is_no_accident(double, read):
     double.cloud.rows["project"].clear()
     double.add_machine("m")
     assert read().names == ["m"]
-    with pytest.raises(AnsibleParserError, match=r"there is no project 'blue' that this key can see\. None exist"):
+    with pytest.raises(
+        AnsibleParserError, match=r"project 'blue' not found or not visible to this API key\. None are available"
+    ):
         read(projects=["blue"])
 
 
@@ -157,7 +159,7 @@ def test_15_the_options_about_certificates_reach_the_connection(double, read, tm
     double.server.socket = context.wrap_socket(double.server.socket, server_side=True)
     double.server.handle_error = lambda request, address: None
     endpoint = double.endpoint.replace("http:", "https:")
-    with pytest.raises(AnsibleParserError, match=r"no trusted connection .* self-signed certificate"):
+    with pytest.raises(AnsibleParserError, match=r"cannot establish a TLS connection .* self-signed certificate"):
         read(endpoint=endpoint)
     assert read(endpoint=endpoint, ca_file=str(tmp_path / "cert.pem")).names == ["m"]
     assert read(endpoint=endpoint, dangerous_no_tls_verify=True).names == ["m"]

@@ -29,7 +29,7 @@ def test_a_key_is_read_and_no_part_of_it(kind):
     key = public(kind)
     assert read(f"{key} me and others\n") == f"{key} me and others"
     for length in range(len(key)):
-        with pytest.raises(ValueError, match=r"is incomplete or damaged|is not an ssh public key"):
+        with pytest.raises(ValueError, match=r"is truncated or corrupt|is not an SSH public key"):
             read(key[:length])
 
 
@@ -44,7 +44,7 @@ def test_blanks_that_a_copy_brought_are_those_that_ssh_servers_know(blank):
 def test_a_key_that_a_terminal_wrapped_is_told_as_such(kind, width):
     key = f"{public(kind)} laptop"
     wrapped = "\n".join(key[place : place + width] for place in range(0, len(key), width))
-    with pytest.raises(ValueError, match=r"is broken into \d lines, as terminals do: copy it again, as one line"):
+    with pytest.raises(ValueError, match=r"is split across \d lines: copy the key again as a single line"):
         read(wrapped)
 
 
@@ -67,14 +67,14 @@ def private(kind):
         (private("ssh-ed25519"), "is a private key, which must stay secret"),
         (public("ssh-rsa", serialization.PublicFormat.PKCS1), "convert it with `ssh-keygen -i`"),
         (public("ssh-rsa", serialization.PublicFormat.SubjectPublicKeyInfo), "convert it with `ssh-keygen -i`"),
-        (f"{public('ssh-rsa')}\n{public('ssh-ed25519')}\n", "holds 2 keys: give one"),
+        (f"{public('ssh-rsa')}\n{public('ssh-ed25519')}\n", "contains 2 keys: specify only one"),
         (
             public("ssh-rsa").replace("ssh-rsa", "ssh-ed25519"),
-            "says ssh-ed25519 but contains a key of the kind ssh-rsa",
+            "starts with ssh-ed25519 but contains a key of type ssh-rsa",
         ),
-        (f"ssh-ed25519 {base64.b64encode(b'hello').decode()}", "is incomplete or damaged"),
-        ("not a key", "is not an ssh public key"),
-        ("", "is not an ssh public key"),
+        (f"ssh-ed25519 {base64.b64encode(b'hello').decode()}", "is truncated or corrupt"),
+        ("not a key", "is not an SSH public key"),
+        ("", "is not an SSH public key"),
     ],
 )
 def test_what_is_no_public_key_is_told(text, said):

@@ -118,7 +118,7 @@ def test_what_a_role_forbids_to_look_up_costs_no_machine(read, double, forbidden
     found = read()
     assert found.names == ["a", "b"]
     [warning] = found.warnings
-    assert f"Machines lack what {', '.join(forbidden)} would tell" in warning
+    assert f"may be missing because the API rejected {', '.join(forbidden)}." in warning
     assert "the key's role permits" in warning
 
 
@@ -141,13 +141,13 @@ def test_odd_rows_cost_a_warning_and_never_the_others(read, double):
 @pytest.mark.parametrize(
     ("options", "text"),
     [
-        ({"secret": "another"}, "Check the key (from EXOSCALE_API_KEY) and its secret"),
-        ({"zones": ["gva"]}, "there is no zone 'gva'"),
+        ({"secret": "another"}, "Check the API key (from EXOSCALE_API_KEY) and its secret"),
+        ({"zones": ["gva"]}, "zone 'gva' not found"),
         ({"tags": {"a": None}}, "has no value for 'a'"),
-        ({"tags": {"a": True}}, "but YAML reads the value as true. Put it in quotes"),
-        ({"ansible_host": ["default"]}, "It takes a list of: public, private, network:NETWORK, ipv6[:NETWORK]."),
-        ({"hostnames": ["displayname"]}, "It takes a list of: name, id, tag:KEY."),
-        ({"endpoint": "{{ nothing }}"}, "`endpoint` cannot be filled in"),
+        ({"tags": {"a": True}}, "but YAML parsed the value as true. Quote the value"),
+        ({"ansible_host": ["default"]}, "Valid entries: public, private, network:NETWORK, ipv6[:NETWORK]."),
+        ({"hostnames": ["displayname"]}, "Valid entries: name, id, tag:KEY."),
+        ({"endpoint": "{{ nothing }}"}, "cannot render the template in `endpoint`"),
     ],
 )
 def test_what_is_wrong_is_one_sentence(read, double, options, text):
@@ -160,7 +160,7 @@ def test_a_zone_that_does_not_answer_is_named_and_hides_nothing(read, double, mo
     monkeypatch.setattr("time.sleep", lambda seconds: None)
     double.add_instance("geneva")
     double.server.intercept = lambda operation, call: (503, "text/plain", "busy") if call.zone == "de-fra-1" else None
-    with pytest.raises(AnsibleParserError, match="`zones` can leave the zone de-fra-1 out"):
+    with pytest.raises(AnsibleParserError, match="To skip zone de-fra-1, list only the other zones in `zones`"):
         read()
     assert read(zones=["ch-gva-2"]).names == ["geneva"]
 

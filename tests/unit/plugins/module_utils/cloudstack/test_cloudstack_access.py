@@ -74,7 +74,7 @@ def test_numbers_that_come_as_text_are_the_same_rule():
 
 @pytest.mark.parametrize("port", ["", "0", "65536", "23-22", "ssh", "22,80"])
 def test_ports_that_are_none(port):
-    with pytest.raises(Problems, match="is not a port"):
+    with pytest.raises(Problems, match="is not a valid port"):
         wanted_rules(["192.0.2.0/24"], [port], [])
 
 

@@ -70,7 +70,7 @@ def test_429_is_waited_for_as_told_even_for_changes(connect):
     cloud = connect([error(429, text), error(429, text), done])
     assert cloud.start("startVirtualMachine", id="1").jobid == "j"
     assert cloud.slept == [0.7, 0.7]
-    assert "asks to wait 0.7 s" in cloud.logged[0]
+    assert "rate limited by the cloud API; retrying in 0.7 s" in cloud.logged[0]
 
 
 def test_429_of_a_proxy_is_waited_for_by_its_header(connect):
@@ -98,7 +98,7 @@ def test_429_tells_the_wait_in_many_ways(connect, text, header, seconds):
 
 def test_429_is_no_quota(connect):
     message = str(failure(connect(error(429, "API rate limit has been exceeded")).list, "listVirtualMachines"))
-    assert "Run fewer programs with this account at the same time" in message
+    assert "Run fewer concurrent API clients on this account" in message
 
 
 def test_429_without_end_is_given_up_with_advice(connect):
@@ -130,8 +130,8 @@ def test_a_server_killed_in_the_middle_of_a_listing_gives_an_error_and_no_half_l
     cloud = connect([pages, "hang up"])
     cloud._page_size = 10
     message = str(failure(cloud.list, "listVirtualMachines"))
-    assert "no connection to http://127.0.0.1" in message
-    assert "after 10 rows" in message
+    assert "cannot reach http://127.0.0.1" in message
+    assert "after reading 10 rows" in message
     assert cloud.slept == [0.5, 1, 2, 4, 8]
 
 
@@ -140,7 +140,7 @@ def test_a_change_is_not_repeated_and_says_that_it_may_have_happened(connect, se
     error = failure(connect(fault).start, "deployVirtualMachine", name="x")
     assert len(server.requests) == 1
     assert error.outcome_unknown
-    assert "may have carried it out" in str(error)
+    assert "may still have succeeded" in str(error)
 
 
 def test_a_change_that_never_left_says_no_such_thing(connect, server):
@@ -150,7 +150,7 @@ def test_a_change_that_never_left_says_no_such_thing(connect, server):
     error = failure(cloud.start, "deployVirtualMachine", name="x")
     assert not error.outcome_unknown
     assert "Connection refused" in str(error)
-    assert "may have" not in str(error)
+    assert "may still have" not in str(error)
 
 
 def test_the_address_of_a_get_shows_nowhere(connect, server):
@@ -163,7 +163,7 @@ def test_the_address_of_a_get_shows_nowhere(connect, server):
 def test_a_slow_answer_is_an_error_that_names_the_time(connect):
     cloud = connect(lambda params: (time.sleep(1.5), pages(params))[1], timeout=1)
     message = str(failure(cloud.call, "createSecurityGroup", name="x"))
-    assert "no answer within 1 s" in message
+    assert "did not respond within 1 s" in message
     assert "`timeout`" in message
 
 
@@ -172,15 +172,18 @@ def test_a_slow_answer_is_an_error_that_names_the_time(connect):
     [
         (
             error(401, "unable to verify user credentials and/or request signature"),
-            ["unable to verify user credentials and/or request signature (401).", "Check the key (from option `key`)"],
+            [
+                "unable to verify user credentials and/or request signature (401).",
+                "Check the API key (from option `key`)",
+            ],
         ),
         (
             error(401, "unable to verify user credentials", Date=formatdate(time.time() - 12_000_000)),
-            ["This machine's clock is 12", "s ahead of the server's"],
+            ["The local clock is 12", "s ahead of the server clock"],
         ),
         (
             error(401, "unable to verify user credentials", Date=formatdate(time.time() + 12_000_000)),
-            ["s behind the server's"],
+            ["s behind the server clock"],
         ),
         (
             answer(
@@ -193,24 +196,33 @@ def test_a_slow_answer_is_an_error_that_names_the_time(connect):
                 },
                 403,
             ),
-            ["listVirtualMachines failed: This API is deprecated. See x (403).", "Exoscale closed its CloudStack API"],
+            [
+                "listVirtualMachines failed: This API is deprecated. See x (403).",
+                "Exoscale shut down its CloudStack API",
+            ],
         ),
-        (answer("<html><head><title>Log in</title>", 200, "text/html"), ["saying 'Log in'", "/client/api"]),
-        (answer("<h1>Not Found</h1>", 404, "text/html"), ["status 404", "saying 'Not Found'", "/client/api"]),
+        (answer("<html><head><title>Log in</title>", 200, "text/html"), ["API response: 'Log in'", "/client/api"]),
+        (
+            answer("<h1>Not Found</h1>", 404, "text/html"),
+            ["returned HTTP 404", "API response: 'Not Found'", "/client/api"],
+        ),
         (answer("Forbidden by policy", 403, "text/plain"), ["Forbidden by policy", "HTTPS_PROXY"]),
-        (answer("{broken", 200), ["saying '{broken'"]),
-        (answer("[1, 2]", 200), ["saying '[1, 2]'"]),
+        (answer("{broken", 200), ["API response: '{broken'"]),
+        (answer("[1, 2]", 200), ["API response: '[1, 2]'"]),
         (answer('{"message": "No such route"}', 404), ["No such route", "Check the endpoint"]),
         (answer({"errorresponse": {"errorcode": 431, "errortext": "Bad thing"}}, 200), ["Bad thing (431)"]),
         (
             answer({"errorresponse": {"errortext": "Bad thing"}}, 200),
-            ["failed: Bad thing. The cloud refuses the request"],
+            ["failed: Bad thing. The cloud API rejected the request"],
         ),
-        (answer({"error": {"message": "No route"}}, 500), ["failed: No route (500). The cloud is down or busy"]),
-        (error(431, "Bad thing"), ["correct what its message names"]),
-        (error(537, "Conflict"), ["Another rule has that address or port"]),
-        (error(432, "command not available"), ["does not offer this command"]),
-        (error(531, "not yours"), ["lacks the permission"]),
+        (
+            answer({"error": {"message": "No route"}}, 500),
+            ["failed: No route (500). The cloud API is unavailable or overloaded"],
+        ),
+        (error(431, "Bad thing"), ["fix the reported problem"]),
+        (error(537, "Conflict"), ["Another rule already uses that address or port"]),
+        (error(432, "command not available"), ["command is not available to the account"]),
+        (error(531, "not yours"), ["does not have the required permission"]),
         (answer("", 302, "text/html", Location="https://elsewhere/login?apiKey=x"), ["redirects to https://elsewhere"]),
     ],
 )
@@ -278,5 +290,5 @@ def test_call_unwraps_the_answer(connect):
 @pytest.mark.parametrize("code", [411, 511])
 def test_a_second_factor_is_told_as_such_and_not_as_a_cloud_that_is_busy(connect, server, code):
     refused = failure(connect(lambda params: error(code, "2FA is mandatory")).call, "listZones")
-    assert refused.remedy == "The account demands a second factor: use the key of an account for programs."
+    assert refused.remedy == "The account requires two-factor authentication: use the API key of a service account."
     assert len(server.requests) == 1

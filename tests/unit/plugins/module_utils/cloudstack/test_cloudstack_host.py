@@ -176,7 +176,7 @@ def test_a_name_that_would_mean_something_else_is_passed_over(row, expected):
 
 @pytest.mark.parametrize("row", [None, "text", 5, [], {}, {"name": "a b"}, {"name": "localhost", "id": None}])
 def test_what_no_host_can_be_made_of_says_so(row):
-    with pytest.raises(OddMachine, match=r"listing holds|has no usable name"):
+    with pytest.raises(OddMachine, match=r"list contains an invalid entry|has no usable host name"):
         host_from_facts(facts(row, ()), **PREFERENCES)
 
 

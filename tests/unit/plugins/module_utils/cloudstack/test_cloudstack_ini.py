@@ -50,23 +50,26 @@ def test_a_file_is_the_same_in_each_form(read, data):
 @pytest.mark.parametrize(
     ("data", "text"),
     [
-        (INI.partition("\n")[2], "FILE, line 1 stands before any section. Write [cloudstack] above it."),
+        (INI.partition("\n")[2], "FILE, line 1: missing section header. Add [cloudstack] above this line."),
         (
             INI + INI,
-            "FILE, line 5 begins the section [cloudstack] a second time. Put all its lines below the first one.",
+            "FILE, line 5: duplicate section [cloudstack]. Merge the two sections.",
         ),
-        (f"{INI}Key = x\n", "FILE, line 5 sets `key` of [cloudstack] a second time. Keep the right line."),
+        (
+            f"{INI}Key = x\n",
+            "FILE, line 5: duplicate option `key` in section [cloudstack]. Remove one of the two lines.",
+        ),
         (
             INI.replace("secret = ", ""),
-            "FILE, line 4 is neither NAME = VALUE nor a [section]. Repair it, or begin it with # to leave it out.",
+            "FILE, line 4: expected NAME = VALUE or a [section] header. Fix the line or comment it out with #.",
         ),
         (
             INI.replace("\nkey", "\n  key").replace("\nsecret", "\n  secret"),
-            "FILE, line 3 begins with a space, so it continues the line above. Remove the space.",
+            "FILE, line 3: unexpected indentation (the line would continue the previous value). Remove the leading whitespace.",
         ),
         (
             INI.replace("TOP", "x\n# below\n\tTOP"),
-            "FILE, line 6 begins with a space, so it continues the line above. Remove the space.",
+            "FILE, line 6: unexpected indentation (the line would continue the previous value). Remove the leading whitespace.",
         ),
         (INI.encode() + b"name = B\xfcro\n", "FILE, line 5 is not UTF-8 text. Save the file as UTF-8."),
     ],

@@ -69,8 +69,8 @@ def test_a_job_that_does_not_end_is_given_up_by_its_id(connect, timed):
     cloud = timed(connect(Jobs(a=(10**6, {}), b=(0, ok(success=True)))), 5)
     late, done = cloud.wait([Job("deployVirtualMachine", "a"), Job("x", "b")])
     assert done == {"success": True}
-    assert "still runs after 5 s" in str(late)
-    assert "Job a continues in the cloud" in str(late)
+    assert "timed out after 5 s" in str(late)
+    assert "Job a may still be running in the cloud" in str(late)
     assert late.outcome_unknown
     assert cloud.slept == [2, 2, 1]
 
@@ -91,7 +91,7 @@ def test_nor_can_it_before_a_job_has_begun(connect, timed):
 
 def test_the_deadline_ends_the_repeating_of_reads(connect, timed):
     cloud = timed(connect("hang up"), 5)
-    with pytest.raises(CloudStackError, match="no connection"):
+    with pytest.raises(CloudStackError, match="cannot reach"):
         cloud.list("listZones")
     assert cloud.slept == [0.5, 1, 2]
 
@@ -141,7 +141,7 @@ def test_a_server_that_stays_away_ends_the_waiting(connect):
     cloud._clock = lambda: next(now)
     results = cloud.wait([Job("deployVirtualMachine", "a"), Job("deployVirtualMachine", "b")])
     assert [result.outcome_unknown for result in results] == [True, True]
-    assert "no connection" in str(results[0])
+    assert "cannot reach" in str(results[0])
 
 
 def test_a_command_done_at_once_is_a_job_that_is_done(connect, server):

@@ -79,27 +79,47 @@ def test_the_region_is_the_section(nowhere):
 @pytest.mark.parametrize(
     ("options", "environ", "words"),
     [
-        ({}, {}, ["lacks endpoint and key and secret", "CLOUDSTACK_ENDPOINT", "~/.cloudstack.ini"]),
-        ({"endpoint": "https://x/client/api", "key": "abcdefgh"}, {}, ["lacks secret.", "CLOUDSTACK_SECRET"]),
-        ({**OPTIONS, "region": "lab"}, {}, ["no section [lab]"]),
-        ({**OPTIONS, "config": "/nowhere.ini"}, {}, ["no file /nowhere.ini", "CLOUDSTACK_CONFIG"]),
-        ({**OPTIONS, "endpoint": "cloud.example.org"}, {}, ["'cloud.example.org' of option `endpoint`", "a URL"]),
-        ({**OPTIONS, "endpoint": "https://[fe80::1/client/api"}, {}, ["It has to be a URL such as"]),
-        ({**OPTIONS, "endpoint": "https://me:word@x/"}, {}, ["without user, password"]),
-        ({**OPTIONS, "secret": "'me:word'"}, {}, ["ption `secret` has quotes or spaces", "Write only the secret"]),
+        (
+            {},
+            {},
+            [
+                "Missing CloudStack connection settings: endpoint, key, secret",
+                "CLOUDSTACK_ENDPOINT",
+                "~/.cloudstack.ini",
+            ],
+        ),
+        (
+            {"endpoint": "https://x/client/api", "key": "abcdefgh"},
+            {},
+            ["Missing CloudStack connection settings: secret.", "CLOUDSTACK_SECRET"],
+        ),
+        ({**OPTIONS, "region": "lab"}, {}, ["section [lab] not found"]),
+        ({**OPTIONS, "config": "/nowhere.ini"}, {}, ["file /nowhere.ini not found", "CLOUDSTACK_CONFIG"]),
+        ({**OPTIONS, "endpoint": "cloud.example.org"}, {}, ["'cloud.example.org' for option `endpoint`", "a URL"]),
+        ({**OPTIONS, "endpoint": "https://[fe80::1/client/api"}, {}, ["Expected a URL such as"]),
+        ({**OPTIONS, "endpoint": "https://me:word@x/"}, {}, ["without a user name, password"]),
+        (
+            {**OPTIONS, "secret": "'me:word'"},
+            {},
+            ["ption `secret` contains quotes or spaces", "Specify only the secret"],
+        ),
         (
             {"endpoint": "https://x/"},
             {"CLOUDSTACK_KEY": "me:word # mine", "CLOUDSTACK_SECRET": "x"},
-            ["CLOUDSTACK_KEY has"],
+            ["CLOUDSTACK_KEY contains"],
         ),
-        (OPTIONS, {"CLOUDSTACK_TIMEOUT": "soon"}, ["'soon' of CLOUDSTACK_TIMEOUT", "a number"]),
+        (OPTIONS, {"CLOUDSTACK_TIMEOUT": "soon"}, ["'soon' for CLOUDSTACK_TIMEOUT", "a number"]),
         ({**OPTIONS, "timeout": 0}, {}, ["option `timeout`", "at least 1"]),
         (OPTIONS, {"CLOUDSTACK_METHOD": "put"}, ["get or post"]),
         # In other programs this reads like "do not verify", and means a file called false.
-        (OPTIONS, {"CLOUDSTACK_VERIFY": "false"}, ["CLOUDSTACK_VERIFY", "only dangerous_no_tls_verify"]),
-        ({**OPTIONS, "ca_file": "/nowhere.pem"}, {}, ["no file /nowhere.pem"]),
+        (
+            OPTIONS,
+            {"CLOUDSTACK_VERIFY": "false"},
+            ["CLOUDSTACK_VERIFY", "to disable verification, use dangerous_no_tls_verify"],
+        ),
+        ({**OPTIONS, "ca_file": "/nowhere.pem"}, {}, ["File not found: /nowhere.pem"]),
         (OPTIONS, {"CLOUDSTACK_DANGEROUS_NO_TLS_VERIFY": "perhaps"}, ["true or false"]),
-        ({**OPTIONS, "ca_file": __file__, "dangerous_no_tls_verify": True}, {}, ["turns certificate checks off"]),
+        ({**OPTIONS, "ca_file": __file__, "dangerous_no_tls_verify": True}, {}, ["disables certificate verification"]),
     ],
 )
 def test_what_cannot_be_used_is_named_with_its_origin_and_a_remedy(options, environ, words):
@@ -113,20 +133,22 @@ def test_what_cannot_be_used_is_named_with_its_origin_and_a_remedy(options, envi
 def test_a_named_file_is_told_of_in_the_advice(nowhere, monkeypatch):
     file = nowhere / "other.ini"
     file.write_text(INI.replace("cloudstack]", "lab]"))
-    with pytest.raises(CloudStackError, match=rf"put it into the section \[cloudstack\] of {file}\.$"):
+    with pytest.raises(CloudStackError, match=rf"add the missing settings to section \[cloudstack\] of {file}\.$"):
         resolve({"config": str(file)}, {})
 
     def refuse(*arguments, **options):
         raise PermissionError
 
     monkeypatch.setattr(ini, "open", refuse, raising=False)
-    with pytest.raises(CloudStackError, match=r"other.ini cannot be read. Let the user who runs this read it."):
+    with pytest.raises(
+        CloudStackError, match=r"Cannot read .*other.ini. Make the file readable by the user running Ansible."
+    ):
         resolve({"config": str(file), "region": "lab"}, {})
 
 
 def test_a_broken_file_does_not_show_its_lines(nowhere):
     (nowhere / "here/cloudstack.ini").write_text("[cloudstack]\nkey = k\nthe-secret-on-a-line-of-its-own\n")
-    with pytest.raises(CloudStackError, match=r"cloudstack.ini, line 3 is neither NAME = VALUE") as caught:
+    with pytest.raises(CloudStackError, match=r"cloudstack.ini, line 3: expected NAME = VALUE") as caught:
         resolve(OPTIONS, {})
     assert "the-secret" not in str(caught.value)
 

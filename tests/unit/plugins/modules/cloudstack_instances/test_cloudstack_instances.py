@@ -59,7 +59,7 @@ def test_grow_and_shrink(run, double):
 
     kept = run(**wish("a"))
     assert (kept["changed"], names(double)) == (False, ["a", "b", "c"])
-    assert any("no longer wanted" in text for text in kept["warnings"])
+    assert any("no longer in the cluster configuration" in text for text in kept["warnings"])
 
     shrunk = run(**wish("a", purge=True))
     assert (shrunk["destroyed"], names(double)) == (["b", "c"], ["a"])
@@ -93,7 +93,7 @@ def test_a_machine_on_its_way_is_waited_for(run, double):
     double.server.intercept = None
     stuck = run(job_timeout=0, **wish("a"))
     assert stuck["failed"]
-    assert "a: Still Migrating" in stuck["msg"]
+    assert "a: Skipped because the machine is still in state Migrating" in stuck["msg"]
 
 
 def test_a_failed_deployment_leaves_the_others_and_the_second_run_finishes(run, double):
@@ -131,7 +131,7 @@ def test_a_deployment_that_is_refused_at_once(run, double):
     double.cloud.faults.append(Fault("deployVirtualMachine", name="a", text="limit", code=532, where="call"))
     first = run(**wish("a", "b"))
     assert first["failed_parts"].keys() == {"a"}
-    assert "The account's limit is reached" in first["msg"]
+    assert "The account has reached a resource limit" in first["msg"]
     assert names(double) == ["b"]
     assert run(**wish("a", "b"))["deployed"] == ["a"]
 
@@ -144,7 +144,7 @@ def test_a_run_that_died_before_the_tag_is_taken_up_again(run, double):
 
     removal = run(state="absent", cluster="blue")
     assert (removal["destroyed"], names(double)) == ([], ["a"])
-    assert any("interrupted before it could tag it" in text for text in removal["warnings"])
+    assert any("interrupted before the machine was tagged" in text for text in removal["warnings"])
 
     second = run(**wish("a"))
     assert (second["failed"], second["deployed"]) == (False, [])
@@ -174,8 +174,8 @@ def test_what_cannot_be_changed_is_told(run, double):
     result = run(**other)
     assert result["changed"] is False
     (warning,) = result["warnings"]
-    assert "offering Small (wanted: Large)" in warning
-    assert "template Debian 12 (wanted: Debian 13)" in warning
+    assert "offering (actual: Small; configured: Large)" in warning
+    assert "template (actual: Debian 12; configured: Debian 13)" in warning
 
 
 def test_a_card_in_a_further_network_is_no_difference(run, double):
@@ -219,8 +219,8 @@ def test_an_account_that_may_not_expunge(run, double, refused):
     assert (result["failed"], result["destroyed"]) == (False, ["a", "b"])
     assert {row["state"] for row in double.cloud.rows["machine"]} == {"Destroyed"}
     warnings = " ".join(result["warnings"])
-    assert warnings.count("may not expunge") == 1
-    assert "security group blue stays" in warnings
+    assert warnings.count("not allowed to expunge") == 1
+    assert "Keeping security group blue" in warnings
 
 
 def test_without_expunging_machines_are_purged_and_the_name_of_a_failed_one_is_taken(run, double):
@@ -228,7 +228,7 @@ def test_without_expunging_machines_are_purged_and_the_name_of_a_failed_one_is_t
     double.cloud.faults.append(Fault("deployVirtualMachine", name="b"))
     run(**wish("a", "b", "c"))
     assert run(**wish("a", purge=True))["destroyed"] == ["c"]
-    assert "destroyed and not expunged yet" in run(**wish("a", "b"))["failed_parts"]["b"]
+    assert "destroyed but not yet expunged" in run(**wish("a", "b"))["failed_parts"]["b"]
 
 
 def test_a_machine_that_cannot_be_destroyed_at_all(run, double):
@@ -274,7 +274,7 @@ def test_in_a_project(run, double):
     assert run(**wanted)["changed"] is False
     assert run(**{**wish(), "state": "absent", "machines": None})["destroyed"] == []
     assert run(**{**wanted, "state": "absent", "machines": None})["destroyed"] == ["a"]
-    assert "no project 'red'" in run(**wish("a", project="red"))["msg"]
+    assert "Project 'red' not found" in run(**wish("a", project="red"))["msg"]
 
 
 def test_user_data_is_neither_told_nor_logged(run, double, logged):
@@ -301,4 +301,4 @@ def test_nothing_secret_is_told(run, double):
     result = run(**{**wish("a"), "secret": "a-secret-that-is-wrong"})
     assert result["failed"]
     assert "a-secret-that-is-wrong" not in str(result)
-    assert "Check the key" in result["msg"]
+    assert "Check the API key" in result["msg"]

@@ -12,7 +12,7 @@ def test_the_key_pair_is_the_users(run, double):
     row = double.cloud.by_name("keypair", "blue")
     assert row["_publickey"] == PUBLIC_KEY
     row["fingerprint"] = "00:" * 15 + "00"
-    assert "is registered with another public key" in run(**wish("a"))["msg"]
+    assert "is already registered with a different public key" in run(**wish("a"))["msg"]
     assert run(**removal())["failed"] is False
     assert double.cloud.by_name("keypair", "blue") is row
 
@@ -43,7 +43,7 @@ def test_two_clusters_of_one_user_share_the_key_and_keep_it_while_one_needs_it(r
     told = run(check_mode=True, **removal())
     first = run(**removal())
     assert (told["diff"], told["warnings"]) == (first["diff"], first["warnings"])
-    assert first["warnings"] == ["The key pair blue stays, in use by b."]
+    assert first["warnings"] == ["Keeping key pair blue: still in use by b."]
     assert (names(double), names(double, "keypair")) == (["b"], ["blue"])
     assert run(**removal())["changed"] is False
 
@@ -67,14 +67,14 @@ def test_a_group_that_stays_is_no_change(run, double):
         again = run(check_mode=check_mode, **removal())
         assert (again["failed"], again["changed"], again["diff"]) == (False, False, {"before": {}, "after": {}})
         [warning] = again["warnings"]
-        assert "security group blue stays. Destroyed machines stay in it" in warning
+        assert "Keeping security group blue. Destroyed machines remain in the group" in warning
 
 
 def test_an_administrator_who_sees_destroyed_machines_is_told_the_same(run, double):
     run(user="admin", **wish("a"))
     double.machine("a")["state"] = "Destroyed"
     [warning] = run(user="admin", **removal())["warnings"]
-    assert "Destroyed machines stay in it" in warning
+    assert "Destroyed machines remain in the group" in warning
 
 
 def test_a_group_that_a_machine_of_others_is_in_stays_and_says_whose(run, double):
@@ -84,7 +84,7 @@ def test_a_group_that_a_machine_of_others_is_in_stays_and_says_whose(run, double
     told = run(check_mode=True, **removal())
     done = run(**removal())
     assert told["diff"] == done["diff"]
-    assert told["warnings"] == done["warnings"] == ["The security group blue stays, in use by web."]
+    assert told["warnings"] == done["warnings"] == ["Keeping security group blue: still in use by web."]
     assert run(**removal())["changed"] is False
     assert double.cloud.by_name("securitygroup", "blue") is group
 
@@ -95,7 +95,7 @@ def test_a_group_that_destroyed_machines_hold_unseen_goes_once_they_are_expunged
     for _time in range(2):
         done = run(**removal())
         assert done["failed"] is False
-        assert "security group blue stays: Cannot delete group when it's in use by virtual machines. " in "".join(
+        assert "Keeping security group blue: Cannot delete group when it's in use by virtual machines. " in "".join(
             done["warnings"]
         )
     double.cloud.rows["machine"].clear()
@@ -118,7 +118,7 @@ def test_a_group_that_a_rule_of_another_lets_in_is_told_with_its_name(run, doubl
     result = run(**removal())
     assert (result["failed"], "security group blue" in result["diff"]["after"]) == (False, False)
     assert result["warnings"] == [
-        "The security group blue stays: rules of default refer to it: remove them, and run again."
+        "Keeping security group blue: it is referenced by rules in default. Remove those rules and run again."
     ]
     assert run(**removal())["changed"] is False
 

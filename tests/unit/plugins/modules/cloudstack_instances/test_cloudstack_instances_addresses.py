@@ -63,7 +63,7 @@ def test_addresses_that_cannot_be_released_keep_nothing_else(run, double, where)
     result = run(**gone())
     kept = [row["ipaddress"] for row in double.cloud.rows["publicipaddress"]]
     assert len(kept) == 2
-    assert all(f"the public address {address}: in use" in result["failed_parts"]["public access"] for address in kept)
+    assert all(f"public address {address}: in use" in result["failed_parts"]["public access"] for address in kept)
     assert names(double, "acllist") == ["default_allow", "default_deny"]
     assert run(**gone())["failed"] is False
     assert double.cloud.rows["publicipaddress"] == []

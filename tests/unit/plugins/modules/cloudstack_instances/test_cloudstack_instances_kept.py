@@ -18,9 +18,9 @@ def test_a_machine_in_whatever_state_is_named_and_stays(run, double, state, mark
     """One of ours, one that somebody else tagged, or one of a run that was cut off: nobody can tell them apart."""
     ident = double.add_machine("b", state=state, **marks)["id"]
     result = run(check_mode=check_mode, purge=True, **wish("a", "b"))
-    said = f"- b: the machine {ident} is in state {state or 'unknown'}, and a machine that exists is never destroyed"
+    said = f"- b: machine {ident} is in state {state or 'unknown'} and will not be recreated automatically"
     assert said in result["msg"]
-    assert result["msg"].endswith("or remove it there if you do not need its disk, and run again")
+    assert result["msg"].endswith("or delete it if you do not need its disk, then run again")
     assert (writes(double), names(double)) == ([], ["b"])
 
 
@@ -35,7 +35,7 @@ def test_a_failed_machine_that_was_there_before_stays_whatever_the_cloud_answers
 
 def test_a_deployment_whose_end_nobody_knows_leaves_the_machine(run, double):
     double.cloud.seconds["deployVirtualMachine"] = 30
-    assert "it still runs" in run(job_timeout=1, **wish("a"))["failed_parts"]["a"]
+    assert "timed out after" in run(job_timeout=1, **wish("a"))["failed_parts"]["a"]
     assert (names(double), double.cloud.calls["destroyVirtualMachine"]) == (["a"], 0)
 
 
@@ -46,7 +46,7 @@ def test_a_machine_with_another_name_is_not_purged_for_an_empty_one(run, double,
     renamed = {**wish(), "machines": [machine("zookeeper1", groups=["devtools", group])]}
     result = run(purge=True, **renamed)
     assert (
-        f"zk1: `purge` would destroy it with the data of {group}, and zookeeper1 would replace it without data"
+        f"zk1: `purge` would destroy this machine and its {group} data, and zookeeper1 would replace it with no data"
         in result["msg"]
     )
     assert (writes(double), names(double)) == ([], ["zk1"])
@@ -60,7 +60,7 @@ def test_the_last_with_the_data_is_not_purged_for_a_machine_that_joins_its_group
     run(**{**wish(), "machines": [machine("zk1", groups=["zookeeper"]), machine("m1", groups=["mesos_slave"])]})
     double.cloud.calls.clear()
     moved = {**wish(), "machines": [machine("m1", groups=["mesos_slave", "zookeeper"])]}
-    assert "with the data of zookeeper, and m1 would replace it without data" in run(purge=True, **moved)["msg"]
+    assert "and its zookeeper data, and m1 would replace it with no data" in run(purge=True, **moved)["msg"]
     assert (writes(double), names(double)) == ([], ["m1", "zk1"])
     run(**moved)
     assert run(purge=True, **moved)["destroyed"] == ["zk1"]
@@ -75,7 +75,7 @@ def test_a_machine_that_can_be_recovered_is_told_as_such(run, double, mine):
     double.cloud.calls.clear()
     for check_mode in (True, False):
         said = run(check_mode=check_mode, **wish("zk0", "zk1"))["msg"]
-        assert "was destroyed and can still be recovered with its disk: recover or expunge the machine" in said
+        assert "was destroyed but can still be recovered with its disk: recover or expunge machine" in said
         assert ("does not belong to this cluster" in said) is not mine
     assert writes(double) == []
     double.cloud.rows["machine"].clear()

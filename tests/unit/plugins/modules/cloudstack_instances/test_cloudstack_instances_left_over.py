@@ -81,7 +81,7 @@ def test_what_cannot_be_looked_up_keeps_no_machine(run, double, command, left, c
     if (command, code) != ("listPublicIpAddresses", 431):
         [warning] = done["warnings"]
         assert warning.startswith(left)
-        assert f"may be left in the cloud. CloudStack {command} failed: not for you ({code})." in warning
+        assert f"may have been left behind in the cloud. CloudStack {command} failed: not for you ({code})." in warning
 
 
 @pytest.mark.parametrize("code", [431, 432, 531])

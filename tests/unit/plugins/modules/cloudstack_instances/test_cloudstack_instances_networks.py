@@ -121,7 +121,7 @@ def test_an_address_that_is_acquired_and_not_listed(run, double, method):
 
     double.server.alter = alter
     result = run(**isolated("a", access={"method": method}))
-    assert "acquired for a is not in the list" in result["failed_parts"]["public access"]
+    assert "acquired for a is missing from the response" in result["failed_parts"]["public access"]
     double.server.alter = None
     assert run(**isolated("a", access={"method": method}))["failed"] is False
     assert sorted(reach(double).values()) == [("a", 22)]
@@ -173,7 +173,7 @@ def test_no_address_is_acquired_in_a_network_that_a_machine_is_not_in(run, doubl
     run(**isolated("a"))
     double.cloud.calls.clear()
     result = run(**isolated("a", "b", network=network, access={"method": method}))
-    assert f"a: is in cluster and not in {network}, and a machine keeps its networks" in result["msg"]
+    assert f"a: cannot move an existing machine from cluster to {network}:" in result["msg"]
     assert writes(double) == []
 
 
@@ -257,7 +257,7 @@ def test_a_rule_of_others_that_opens_an_address_of_ones_own_is_told(run, double)
     double.cloud.rows["firewallrule"].append(wide)
     result = run(**isolated("a", access={"address": address["ipaddress"]}))
     assert any(
-        "allows tcp 1-65535 from 0.0.0.0/0, which is not in your settings" in text for text in result["warnings"]
+        "allows tcp 1-65535 from 0.0.0.0/0, which is not in your configuration" in text for text in result["warnings"]
     )
     assert wide in double.cloud.rows["firewallrule"]
 
@@ -284,7 +284,9 @@ def test_a_network_that_does_not_say_what_goes_out(run, double):
     del double.cloud.by_name("network", "cluster")["egressdefaultpolicy"]
     result = run(**isolated("a"))
     assert (result["failed"], double.cloud.rows["egressrule"]) == (False, [])
-    assert any("does not say whether the network cluster lets machines out" in text for text in result["warnings"])
+    assert any(
+        "Cannot determine whether network cluster allows outgoing traffic" in text for text in result["warnings"]
+    )
 
 
 def test_what_a_network_offering_says_counts(run, double):
@@ -341,7 +343,7 @@ def test_addresses_that_were_acquired_before_one_was_refused_go_with_the_cluster
 
     double.server.intercept = limit
     access = {"method": "static_nat"}
-    assert "The account's limit is reached" in run(**isolated("a", "b", "c", access=access))["msg"]
+    assert "The account has reached a resource limit" in run(**isolated("a", "b", "c", access=access))["msg"]
     assert [tags(row) for row in double.cloud.rows["publicipaddress"]] == [{"aurora_cluster": "blue"}] * 2
     assert run(**gone(access=access))["failed"] is False
     everything_is_gone(double)
@@ -355,16 +357,14 @@ def test_an_address_that_may_have_been_acquired_is_told(run, double):
 
     double.server.alter = alter
     double.server.handle_error = lambda *arguments: None
-    assert "release a public address that lacks the tag aurora_cluster" in run(**isolated("a"))["msg"]
+    assert "public address without the aurora_cluster tag and release it" in run(**isolated("a"))["msg"]
 
 
 def test_an_address_that_cannot_be_tagged_is_named(run, double):
     double.cloud.faults.append(Fault("createTags", text="no tags", code=530))
     result = run(**isolated("a"))
     [address] = double.cloud.rows["publicipaddress"]
-    assert (
-        f"The public address {address['ipaddress']} was acquired, but does not have the cluster's tag" in result["msg"]
-    )
+    assert f"Public address {address['ipaddress']} was acquired but could not be tagged" in result["msg"]
 
 
 def test_an_account_that_may_not_expunge_still_gives_addresses_back(run, double):
@@ -377,19 +377,22 @@ def test_an_account_that_may_not_expunge_still_gives_addresses_back(run, double)
 @pytest.mark.parametrize(
     ("fields", "text"),
     [
-        ({"network": "cloud"}, "cloud is a VPC, not a network: name one of its tiers: open tier, tier"),
-        ({"network": "bare"}, "bare is a VPC, not a network: it has no tier yet: make one in the cloud"),
-        ({"network": "open tier"}, "has the ACL default_allow, which this cluster did not create"),
-        ({"network": "wire"}, "the network wire is of type L2 and has no firewall of its own"),
-        ({"access": {"address": "198.51.100.99"}}, "the address 198.51.100.99 is not one of this account's (none)"),
+        ({"network": "cloud"}, "cloud is a VPC, not a network: specify one of its tiers (open tier, tier)"),
+        ({"network": "bare"}, "bare is a VPC, not a network: create a tier in the VPC first, then specify that tier"),
+        ({"network": "open tier"}, "uses ACL default_allow, which does not belong to this cluster"),
+        ({"network": "wire"}, "network wire is of type L2 and has no firewall"),
+        (
+            {"access": {"address": "198.51.100.99"}},
+            "address 198.51.100.99 is not allocated to this account (allocated: none)",
+        ),
         (
             {"access": {"address": "198.51.100.99", "method": "static_nat"}},
-            "only forwarded ports take an address",
+            "`address` is only valid with port forwarding",
         ),
         ({"access": {"admin_cidrs": []}}, "public_access: admin_cidrs is empty"),
-        ({"access": {"admin_cidrs": ["203.0.113.7/24"]}}, "is not a network (203.0.113.0/24 would be)"),
-        ({"access": {"admin_ports": ["x"]}}, "'x' is not a port"),
-        ({"access": {"first_port": 0}}, "first_port is 0"),
+        ({"access": {"admin_cidrs": ["203.0.113.7/24"]}}, "is not a valid network (did you mean 203.0.113.0/24?)"),
+        ({"access": {"admin_ports": ["x"]}}, "'x' is not a valid port"),
+        ({"access": {"first_port": 0}}, "first_port must be between 1 and 65535, got 0"),
     ],
 )
 def test_bad_wishes(run, double, fields, text):
@@ -408,16 +411,16 @@ def test_a_network_that_brings_no_keys_is_told_before_the_first_machine(run, dou
     wanted["machines"] += isolated("b", network="storage")["machines"]
     result = run(**wanted)
     assert result["failed"] == told
-    assert ("a: the network cluster has no service UserData" in str(result.get("msg"))) == told
+    assert ("a: network cluster does not provide the UserData service" in str(result.get("msg"))) == told
     assert names(double, "machine") == ([] if told else ["a", "b"])
 
 
 def test_public_access_without_a_network(run, double):
     wanted = isolated("a")
     del wanted["machines"][0]["networks"]
-    assert "name the network in `networks`" in run(**wanted)["msg"]
+    assert "specify one in `networks`" in run(**wanted)["msg"]
     result = run(**{**wish("a"), "public_access": ACCESS})
-    assert "public_access is for isolated networks" in result["msg"]
+    assert "public_access requires an isolated network" in result["msg"]
     assert writes(double) == []
 
 
@@ -425,12 +428,12 @@ def test_an_address_that_forwards_all_to_one_machine_forwards_no_port(run, doubl
     run(**isolated("x", cluster="green", access={"method": "static_nat"}))
     [address] = double.cloud.rows["publicipaddress"]
     result = run(**isolated("a", access={"address": address["ipaddress"]}))
-    assert "has static NAT to x and can forward no ports" in result["msg"]
+    assert "is used for static NAT to x and cannot forward ports" in result["msg"]
 
 
 def test_the_whole_world_is_let_in_only_by_name_and_with_a_warning(run, double):
     result = run(**isolated("a", access={"admin_cidrs": ["0.0.0.0/0"]}))
-    assert any("allows access from everywhere" in text for text in result["warnings"])
+    assert any("allows access from anywhere" in text for text in result["warnings"])
 
 
 @pytest.mark.parametrize(("first", "then"), [("port_forward", "static_nat"), ("static_nat", "port_forward")])
@@ -454,7 +457,7 @@ def test_an_acl_rule_that_somebody_added_is_taken_away(run, double):
     )
     double.cloud.add("acl", {**rule, "id": "deny", "action": "Deny"})
     result = run(**isolated("a", network="tier"))
-    assert "all from 0.0.0.0/0 (ingress of the tiers" in str(result["diff"]["before"])
+    assert "all from 0.0.0.0/0 (ingress rule for tiers" in str(result["diff"]["before"])
     assert {row["id"] for row in double.cloud.rows["acl"]} & {"wide", "deny"} == set()
     assert run(**isolated("a", network="tier"))["changed"] is False
 

@@ -19,7 +19,7 @@ def test_a_group_whose_account_is_not_told(ask, world):
     world.answers["createSecurityGroup"] = {"securitygroup": {"id": "g", "name": "blue"}}
     result = ask(**ACCESS)
     assert (result["failed"], result["changed"]) == (True, True)
-    assert "does not return the account of the security group blue" in result["msg"]
+    assert "has no account for security group blue" in result["msg"]
     assert "peer_cidrs" in result["msg"]
 
     peers = {**ACCESS["security_group"], "peer_cidrs": ["10.0.0.0/8"]}
@@ -87,7 +87,7 @@ def test_a_rule_without_an_id_cannot_be_removed_and_is_told(ask, world):
     rule = {"protocol": "tcp", "startport": 22, "endport": 22, "cidr": "10.0.0.0/8"}
     world.answers["listSecurityGroups"] = {"count": 1, "securitygroup": [{**GROUP, "ingressrule": [rule]}]}
     result = ask(**ACCESS)
-    assert "Remove the rule in the cloud" in result["failed_parts"]["security group blue"]
+    assert "Remove them manually" in result["failed_parts"]["security group blue"]
 
 
 def test_a_group_whose_id_only_the_listing_tells(ask, world):

@@ -15,7 +15,7 @@ def test_a_listing_that_hides_a_machine_stops_the_module(ask, world, counted, li
     world.answers["listVirtualMachines"] = {"count": counted, "virtualmachine": rows}
     result = ask()
     assert result["failed"]
-    assert f"counts {counted} but lists {listed}" in result["msg"]
+    assert f"a total of {counted} but returned {listed}" in result["msg"]
     assert world.sent("deployVirtualMachine") == []
 
 
@@ -30,7 +30,7 @@ def test_pages_that_repeat_rows_and_hide_others_stop_the_module(ask, world):
     world.answers["listVirtualMachines"] = page
     result = ask()
     assert result["failed"]
-    assert "counts 1000 but lists 990" in result["msg"]
+    assert "a total of 1000 but returned 990" in result["msg"]
     assert world.sent("deployVirtualMachine") == []
 
 
@@ -39,7 +39,7 @@ def test_so_does_a_listing_of_what_would_be_made_twice(ask, world, command):
     world.answers[command] = {"count": 1}
     result = ask(**ACCESS)
     assert result["failed"]
-    assert f"{command} failed: the cloud counts 1 but lists 0" in result["msg"]
+    assert f"{command} failed: the API reported a total of 1 but returned 0" in result["msg"]
     assert world.sent("registerSSHKeyPair") == world.sent("createSecurityGroup") == []
 
 
@@ -48,7 +48,8 @@ def test_a_listing_in_which_names_are_looked_up_is_told(ask, world):
     result = ask()
     assert result["deployed"] == ["sample1"]
     assert any(
-        "listServiceOfferings is incomplete: the cloud counts 7 but lists 1" in text for text in result["warnings"]
+        "listServiceOfferings response is incomplete: the API reported a total of 7 but returned 1" in text
+        for text in result["warnings"]
     )
 
 
@@ -75,10 +76,10 @@ def test_an_answer_that_is_no_listing_is_not_taken_for_an_empty_one(ask, world, 
 @pytest.mark.parametrize(
     ("fields", "text"),
     [
-        ({"name": "SAMPLE1"}, "is called SAMPLE1, which is the same name in a network: write it the same way here"),
-        ({"name": None}, "sample1: may exist already as the machine vm1, because the cloud returns no name"),
-        ({"name": None, "id": None, "tags": None}, "sample1: may exist already"),
-        ({"zoneid": None, "tags": None}, "has a machine of this name (vm1) that does not belong to this cluster"),
+        ({"name": "SAMPLE1"}, "is named SAMPLE1, and host names are case-insensitive: use the same capitalisation"),
+        ({"name": None}, "sample1: may already exist as machine vm1, for which the cloud API returned no name"),
+        ({"name": None, "id": None, "tags": None}, "sample1: may already exist"),
+        ({"zoneid": None, "tags": None}, "has a machine with this name (vm1) that does not belong to this cluster"),
     ],
 )
 def test_a_machine_that_may_be_the_wanted_one_is_not_made_again(ask, world, fields, text):
@@ -154,7 +155,7 @@ def test_a_machine_whose_id_nobody_tells_is_not_passed_off_as_done(ask, world):
     world.answers["deployVirtualMachine"] = {"jobid": "1"}
     result = ask()
     assert (result["failed"], result["changed"], world.sent("createTags")) == (True, True, [])
-    assert "has no tags yet: run again" in result["failed_parts"]["sample1"]
+    assert "not tagged because the cloud API did not return its ID: run again" in result["failed_parts"]["sample1"]
 
 
 def test_a_server_that_knows_fewer_details_is_asked_for_all(ask, world):
@@ -236,7 +237,7 @@ def test_a_machine_without_an_id_is_told_before_anything_is_done(ask, world):
     world.machines({name: value for name, value in MACHINE.items() if name != "id"} | {"state": "Stopped"})
     for options in ({}, {"state": "absent", "machines": None}):
         result = ask(**options)
-        assert "sample1: the cloud does not return the machine's id" in result["msg"]
+        assert "sample1: cannot manage this machine because the cloud API did not return its ID" in result["msg"]
     assert world.sent("startVirtualMachine") == world.sent("destroyVirtualMachine") == []
 
 
@@ -247,13 +248,13 @@ def test_a_cloud_that_knows_no_shared_templates(ask, world):
         return {"count": 1, "template": [{"id": "t1", "name": "Debian 13"}]}
 
     world.answers["listTemplates"] = listed
-    assert "There is no template 'Debian 12' that this key can see. Near matches: Debian 13." in ask()["msg"]
+    assert "Template 'Debian 12' not found or not visible to this API key. Similar names: Debian 13." in ask()["msg"]
 
 
 @pytest.mark.parametrize("project", [{"name": "web"}, {"id": None, "name": "web"}, None])
 def test_a_project_without_an_id_is_none(ask, world, project):
     world.answers["listProjects"] = {"project": [project]}
-    assert "no project 'web'" in ask(project="web")["msg"].lower()
+    assert "project 'web' not found" in ask(project="web")["msg"].lower()
 
 
 def test_a_shape_that_nobody_thought_of_is_still_a_sentence(ask, monkeypatch):
@@ -265,7 +266,7 @@ def test_a_shape_that_nobody_thought_of_is_still_a_sentence(ask, monkeypatch):
     monkeypatch.setattr(provider, "list_machines", lambda *arguments, **params: [{}])
     result = ask()
     assert result["failed"]
-    assert "The cloud's answer to listTemplates is not understood" in result["msg"]
+    assert "Cannot process the cloud API response to listTemplates" in result["msg"]
 
 
 # What is said
@@ -274,18 +275,18 @@ def test_a_shape_that_nobody_thought_of_is_still_a_sentence(ask, monkeypatch):
 @pytest.mark.parametrize(
     ("said", "words"),
     [
-        ([], "answered JSON with a list where an object should be"),
-        ([{"id": "z1"}], "answered JSON with a list where an object should be"),
-        (None, "answered JSON with nothing where an object should be"),
-        ("zones", "answered JSON with a text where an object should be"),
-        (7, "answered JSON with a number where an object should be"),
+        ([], "returned an array instead of a JSON object"),
+        ([{"id": "z1"}], "returned an array instead of a JSON object"),
+        (None, "returned null instead of a JSON object"),
+        ("zones", "returned a string instead of a JSON object"),
+        (7, "returned a number instead of a JSON object"),
         (
             (531, {"errorcode": 531, "errortext": "Cannot perform this operation, Zone is currently disabled"}),
-            "choose another",
+            "use a different zone",
         ),
         (
             (535, {"errorcode": 535, "errortext": "Maximum number of resources reached"}),
-            "The account's limit is reached",
+            "The account has reached a resource limit",
         ),
         ((431, {"errorcode": 431, "errortext": ""}), "listZones failed: the server gave no reason (431)."),
         ((431, {}), "listZones failed: the server gave no reason (431)."),
@@ -297,13 +298,13 @@ def test_what_went_wrong_is_one_sentence(ask, world, said, words):
     result = ask()
     assert result["failed"]
     assert words in result["msg"]
-    assert "lacks the permission" not in result["msg"]
+    assert "does not have the required permission" not in result["msg"]
 
 
 def test_a_disabled_zone_is_told_before_anything_is_made(ask, world):
     world.answers["listZones"]["zone"][0]["allocationstate"] = "Disabled"
     result = ask(**ACCESS)
-    assert "the zone zone1 is disabled" in result["msg"]
+    assert "zone zone1 is disabled" in result["msg"]
     assert world.sent("registerSSHKeyPair") == []
 
 
@@ -312,7 +313,7 @@ def test_a_limit_that_stops_a_deployment(ask, world, code):
     text = "Maximum number of resources of type 'user_vm' for account name=alice has been exceeded."
     world.answers["deployVirtualMachine"] = (code, {"errorcode": code, "errortext": text})
     result = ask()
-    assert "The account's limit is reached" in result["failed_parts"]["sample1"]
+    assert "The account has reached a resource limit" in result["failed_parts"]["sample1"]
     assert result["changed"] is False
 
 
@@ -320,14 +321,14 @@ def test_a_name_that_a_stranger_has_in_the_network(ask, world):
     text = "The vm with hostName sample1 already exists in the network domain: null; network=Ntwk[204|Guest|7]"
     world.answers["deployVirtualMachine"] = (431, {"errorcode": 431, "cserrorcode": 4350, "errortext": text})
     result = ask()
-    assert "choose another name" in result["failed_parts"]["sample1"]
+    assert "use a different name" in result["failed_parts"]["sample1"]
 
 
 @pytest.mark.parametrize("protection", [True, "true"])
 def test_a_machine_that_is_protected_is_told_before_anything_goes(ask, world, protection):
     world.machines({**MACHINE, "deleteprotection": protection}, {**MACHINE, "id": "vm2", "name": "sample2"})
     result = ask(state="absent", machines=None)
-    assert "sample1: the machine vm1 is protected from being destroyed" in result["msg"]
+    assert "sample1: machine vm1 has delete protection enabled" in result["msg"]
     assert world.sent("destroyVirtualMachine") == []
 
 
@@ -336,7 +337,7 @@ def test_a_protection_that_only_the_refusal_tells(ask, world):
     text = "Instance [id = vm1, name = sample1] has delete protection enabled and cannot be deleted."
     world.answers["destroyVirtualMachine"] = (431, {"errorcode": 431, "errortext": text})
     result = ask(state="absent", machines=None)
-    assert "remove the protection in the cloud" in result["failed_parts"]["sample1"]
+    assert "disable its delete protection in the cloud" in result["failed_parts"]["sample1"]
 
 
 def test_what_was_made_before_a_refusal_is_a_change(ask, world):

@@ -35,7 +35,7 @@ def test_an_offering_of_any_size_gets_the_size_that_is_wished(run, double):
     again = run(**wanted)
     assert (again["changed"], again["warnings"]) == (False, [])
     [warning] = run(**one(offering="Custom", cpus=4, memory=3072, cpu_mhz=1500))["warnings"]
-    assert "cpus 2 (wanted: 4)" in warning
+    assert "cpus (actual: 2; configured: 4)" in warning
 
 
 def test_what_a_constrained_offering_fixes_is_left_out(run, double):
@@ -50,29 +50,47 @@ def test_what_an_offering_fixes_may_be_said(run):
 @pytest.mark.parametrize(
     ("fields", "text"),
     [
-        ({"offering": "Custom"}, "leaves its size open: set cpus and memory and cpu_mhz too"),
-        ({"offering": "Constrained", "cpus": 1}, "leaves its size open: set memory too"),
-        ({"offering": "Constrained", "cpus": 5, "memory": 512}, "takes 1 to 4 CPUs, and cpus is 5"),
-        ({"offering": "Constrained", "cpus": 1, "memory": 256}, "takes 512 to 4096 MB of memory, and memory is 256"),
-        ({"offering": "Constrained", "cpus": 1, "memory": 512, "cpu_mhz": 1}, "has 2000 MHz, and cpu_mhz is 1"),
+        ({"offering": "Custom"}, "is a custom offering: set cpus, memory, cpu_mhz"),
+        ({"offering": "Constrained", "cpus": 1}, "is a custom offering: set memory"),
+        (
+            {"offering": "Constrained", "cpus": 5, "memory": 512},
+            "cpus (5) is out of range: offering Constrained allows 1 to 4 CPUs",
+        ),
+        (
+            {"offering": "Constrained", "cpus": 1, "memory": 256},
+            "memory (256) is out of range: offering Constrained allows 512 to 4096 MB of memory",
+        ),
+        (
+            {"offering": "Constrained", "cpus": 1, "memory": 512, "cpu_mhz": 1},
+            "cpu_mhz (1) conflicts with offering Constrained, which is fixed at 2000 MHz",
+        ),
         (
             {"offering": "Custom", "cpus": 0, "memory": 512, "cpu_mhz": 1},
-            "takes 1 to any number of CPUs, and cpus is 0",
+            "cpus (0) is out of range: offering Custom allows 1 or more CPUs",
         ),
         (
             {"offering": "Custom", "cpus": 1, "memory": 512, "cpu_mhz": 1, "least_memory": 600},
-            "has 512 MB of memory, and 600",
+            "has only 512 MB of memory, but 600",
         ),
-        ({"offering": "Small", "memory": 2048}, "has 1024 MB of memory, and memory is 2048: leave memory out"),
-        ({"data_disk": 10}, "disk_offering does not name a kind of disk"),
-        ({"disk_offering": "Thirty"}, "no disk offering 'Thirty' that this key can see"),
-        ({"disk_offering": "Any size"}, "leaves its size open: set data_disk, in GB"),
-        ({"disk_offering": "Twenty", "data_disk": 30}, "has 20 GB, and data_disk is 30: leave it out"),
-        ({"address": "10.200.0.x"}, "'10.200.0.x' is not an address"),
-        ({"zone": "advanced-sg", "networks": ["guest-sg"], "address": "10.9.9.9"}, "is not in the network guest-sg"),
-        ({"key_pairs": ["laptop"]}, "no key pair 'laptop'"),
-        ({"tags": {"rack": {"a": 1}}}, "the tag 'rack' has no text as its value"),
-        ({"user_data": RANDOM}, "bytes when compressed and encoded, and requests sent by POST carry 1048576"),
+        (
+            {"offering": "Small", "memory": 2048},
+            "memory (2048) conflicts with offering Small, which is fixed at 1024 MB of memory: remove memory",
+        ),
+        ({"data_disk": 10}, "data_disk requires disk_offering"),
+        ({"disk_offering": "Thirty"}, "Disk offering 'Thirty' not found or not visible to this API key"),
+        ({"disk_offering": "Any size"}, "has a custom size: set data_disk to the size in GB"),
+        (
+            {"disk_offering": "Twenty", "data_disk": 30},
+            "data_disk (30 GB) conflicts with disk offering Twenty, which is fixed at 20 GB: remove data_disk",
+        ),
+        ({"address": "10.200.0.x"}, "'10.200.0.x' is not a valid IP address"),
+        ({"zone": "advanced-sg", "networks": ["guest-sg"], "address": "10.9.9.9"}, "is not in network guest-sg"),
+        ({"key_pairs": ["laptop"]}, "Key pair 'laptop' not found"),
+        ({"tags": {"rack": {"a": 1}}}, "tag 'rack' must have a string value"),
+        (
+            {"user_data": RANDOM},
+            "bytes after compression and encoding, which exceeds the 1048576-byte limit for POST requests",
+        ),
     ],
     ids=str,
 )
@@ -100,7 +118,8 @@ def test_a_data_disk_comes_and_goes_with_its_machine(run, double, fields, size):
     assert [row["id"] for row in double.cloud.rows["volume"]] == ["mine", "saved"]
     [warning] = done["warnings"]
     assert (
-        "a had the disks DATA-4711, photographs, which were not created with it. They stay, and cost money" in warning
+        "Keeping disks that were attached to a but not created with it: DATA-4711, photographs. They still incur charges"
+        in warning
     )
 
 
@@ -110,15 +129,15 @@ def test_a_wished_address(run, double):
     assert run(**wanted)["changed"] is False
     wanted["machines"] = [machine("b", zone="advanced-sg", networks=["guest-sg"], address="10.203.0.77")]
     double.cloud.calls.clear()
-    assert "b: a already has its address: give another address" in run(**wanted)["msg"]
+    assert "b: the address is already in use by a: use a different address" in run(**wanted)["msg"]
     assert writes(double) == []
 
 
 @pytest.mark.parametrize(
     ("addresses", "text"),
     [
-        (["10.203.0.7", "10.203.0.7"], "b: a has the address 10.203.0.7 as well: give another one"),
-        (["10.203.0.7", "10.203.0.1"], "b: the address 10.203.0.1 is that of the network's gateway"),
+        (["10.203.0.7", "10.203.0.7"], "b: address 10.203.0.7 is also assigned to a: use a different address"),
+        (["10.203.0.7", "10.203.0.1"], "b: address 10.203.0.1 is the network gateway"),
     ],
 )
 def test_an_address_that_nobody_can_have(run, double, addresses, text):
@@ -197,7 +216,7 @@ def test_the_newest_of_several_templates_of_one_name(run, double):
 def test_templates_of_which_none_is_the_newest_are_told_apart(run, double, created):
     first = double.cloud.by_name("template", "Debian 12")
     template(double, id="another", displaytext="build 13", created=first["created"] if created == "same" else created)
-    refused(run, double, {}, "is ambiguous. Give one of the ids: ")
+    refused(run, double, {}, "is ambiguous, and the newest match cannot be determined. Specify one of these IDs: ")
     said = run(**one())["msg"]
     assert f"{first['id']} (Debian 12 (64-bit), {first['created']})" in said
     assert "another (build 13" in said
@@ -206,7 +225,7 @@ def test_templates_of_which_none_is_the_newest_are_told_apart(run, double, creat
 
 def test_a_template_that_is_not_ready_yet(run, double):
     template(double, name="new", id="new", isready=False)
-    refused(run, double, {"template": "new"}, "the template 'new' is not ready in this zone yet")
+    refused(run, double, {"template": "new"}, "template 'new' is not ready in this zone yet")
 
 
 @pytest.mark.parametrize("wished", ["golden", "golden-id"])
@@ -236,7 +255,7 @@ def test_a_template_that_others_share_with_the_account(run, double, wished):
 
 def test_a_template_of_strangers_is_none(run, double):
     template(double, name="golden", id="golden-id", ispublic=False, account="bob")
-    refused(run, double, {"template": "golden"}, "There is no template 'golden' that this key can see")
+    refused(run, double, {"template": "golden"}, "Template 'golden' not found or not visible to this API key")
 
 
 # Hypervisors
@@ -274,7 +293,8 @@ def test_machines_that_were_there_before_are_told(run, double):
     run(**wish("a", "b"))
     result = run(**{**wish("a", "b"), "spread": ["mesos_slave"]})
     assert [text.split(".")[0] for text in result["warnings"]] == [
-        f"{name} has affinity groups none (wanted: aurora-cluster-blue-mesos_slave)" for name in "ab"
+        f"{name} differs from its configuration in affinity groups (actual: none; configured: aurora-cluster-blue-mesos_slave)"
+        for name in "ab"
     ]
 
 
@@ -283,7 +303,7 @@ def test_a_group_of_that_name_that_somebody_else_made(run, double):
         "affinitygroup", {"name": "aurora-cluster-blue-mesos_master", "type": "host affinity", "account": "alice"}
     )
     result = run(**masters("a", "b"))
-    assert "that this cluster did not create" in result["msg"]
+    assert "already exists and does not belong to this cluster" in result["msg"]
     assert writes(double) == []
 
 

@@ -37,7 +37,7 @@ def test_one_lost_answer_stops_no_other_machine(run, double, lose):
     first = run(**wish("a", "b", "c"))
     assert first["failed"]
     assert first["failed_parts"].keys() == {"b"}
-    assert "may have carried it out anyway" in first["failed_parts"]["b"]
+    assert "request may still have succeeded" in first["failed_parts"]["b"]
     assert first["deployed"] == ["a", "c"]
     # What may have happened was not asked for again, and the next run takes up what did happen.
     assert (double.cloud.calls["deployVirtualMachine"], names(double)) == (3, ["a", "b", "c"])
@@ -53,7 +53,7 @@ def test_a_cloud_that_answers_nothing_more_is_left_alone(run, double, lose, monk
     monkeypatch.setattr(client, "JOB_OUTAGE", 0)
     lose("deployVirtualMachine", for_good=True)
     first = run(**wish("a", "b", "c"))
-    assert first["failed_parts"]["c"] == "Not tried, because the cloud has stopped answering."
+    assert first["failed_parts"]["c"] == "Skipped because the cloud API stopped responding."
     assert double.cloud.calls["deployVirtualMachine"] == 2
 
 
@@ -62,16 +62,16 @@ def test_one_deadline_for_all_of_it(run, double):
     run(**wish("b"))
     double.cloud.seconds["destroyVirtualMachine"] = 30
     result = run(job_timeout=1, purge=True, **wish("a"))
-    assert "it still runs after " in result["failed_parts"]["b"]
-    assert result["failed_parts"]["a"] == "Not tried, because the time was up."
+    assert "timed out after " in result["failed_parts"]["b"]
+    assert result["failed_parts"]["a"] == "Skipped because job_timeout had expired."
     assert names(double) == ["b"]
 
 
 def test_what_is_waited_for_is_in_the_log(run, double, logged):
     double.cloud.seconds["deployVirtualMachine"] = {"a": 0.5, "b": 1}.get
     assert run(**wish("a", "b"))["failed"] is False
-    assert [text.split(",")[0] for text in logged if text.startswith("Waiting for")][-1] == "Waiting for b"
-    assert any(text.startswith("Waiting for a, b, for 0 s now") for text in logged)
+    assert [text.split(" [")[0] for text in logged if text.startswith("Waiting for")][-1] == "Waiting for b"
+    assert any(text.startswith("Waiting for a, b [0 s elapsed") for text in logged)
     assert not any("alice-secret" in text or "alice-key" in text for text in logged)
 
 
@@ -86,9 +86,9 @@ def test_progress_is_told_when_it_changes_and_every_half_a_minute():
         progress([b, a] if second < 10 else [b], second)
     progress([], 70)
     assert told == [
-        f"Waiting for a, b, for 0 s now, since {since}",
-        f"Waiting for b, for 10 s now, since {since}",
-        f"Waiting for b, for 40 s now, since {since}",
+        f"Waiting for a, b [0 s elapsed, started at {since}]",
+        f"Waiting for b [10 s elapsed, started at {since}]",
+        f"Waiting for b [40 s elapsed, started at {since}]",
     ]
 
 
@@ -97,13 +97,14 @@ def test_what_is_waited_for_is_in_the_file_that_somebody_follows(run, double, tm
     double.cloud.seconds["deployVirtualMachine"] = {"a": 0.3, "b": 1.5}.get
     assert run(progress_file=str(file), **wish("a", "b"))["failed"] is False
     lines = file.read_text().splitlines()
-    assert lines[0].startswith("Waiting for a, b, for ")
-    assert lines[-1].startswith("Waiting for b, ")
+    assert lines[0].startswith("Waiting for a, b [")
+    assert lines[-1].startswith("Waiting for b [")
 
 
 def test_a_file_that_cannot_be_written_is_told_before_anything_is_made(run, double, tmp_path):
     result = run(progress_file=str(tmp_path / "missing" / "progress"), **wish("a"))
-    assert "cannot be written (No such file or directory). Name another file." in result["msg"]
+    assert result["msg"].startswith("progress_file: cannot write to ")
+    assert result["msg"].endswith("(No such file or directory). Specify a different path.")
     assert names(double) == []
 
 
@@ -117,7 +118,7 @@ def test_a_machine_on_its_way_is_told_as_well(run, double, logged):
         state="Running" if double.cloud.calls[command] > 5 else row["state"]
     )
     assert run(**wish("a"))["failed"] is False
-    assert any(text.startswith("Waiting for a (Migrating), for ") for text in logged)
+    assert any(text.startswith("Waiting for a (Migrating) [") for text in logged)
 
 
 def test_a_machine_that_is_stuck_keeps_no_other_from_being_made_or_destroyed(run, double):
@@ -125,7 +126,7 @@ def test_a_machine_that_is_stuck_keeps_no_other_from_being_made_or_destroyed(run
     double.machine("b")["state"] = "Stopping"
     grown = run(job_timeout=2, **wish("a", "b", "c"))
     assert (grown["deployed"], grown["failed_parts"].keys()) == (["c"], {"b"})
-    assert "Still Stopping, so nothing was done with it: check it in the cloud" in grown["failed_parts"]["b"]
+    assert "Skipped because the machine is still in state Stopping: check it in the cloud" in grown["failed_parts"]["b"]
     gone = run(**removal(job_timeout=2))
     assert (gone["destroyed"], gone["failed_parts"].keys(), names(double)) == (["a", "c"], {"b"}, ["b"])
 

@@ -76,7 +76,7 @@ def test_grow_and_shrink(run, double):
     assert run(**wish("a", "b", "c"))["deployed"] == ["c"]
     kept = run(**wish("a"))
     assert (kept["changed"], names(double)) == (False, ["a", "b", "c"])
-    assert any("no longer wanted" in text for text in kept["warnings"])
+    assert any("no longer in the cluster configuration" in text for text in kept["warnings"])
     shrunk = run(**wish("a", purge=True))
     assert (shrunk["destroyed"], names(double)) == (["b", "c"], ["a"])
 
@@ -93,8 +93,8 @@ def test_a_failed_deployment_leaves_the_others_and_the_second_run_finishes(run, 
     first = run(**wish("a", "b", "c"))
     assert (first["failed"], first["deployed"]) == (True, ["a", "c"])
     assert first["failed_parts"]["b"] == (
-        "Exoscale create-instance failed: No hypervisor has room (failure, unavailable). Exoscale has no room for it now: try "
-        "later, another zone, a smaller offering, or fewer machines kept apart."
+        "Exoscale create-instance failed: No hypervisor has room (failure, unavailable). Exoscale has insufficient capacity: try "
+        "again later, or use a different zone, a smaller offering or smaller anti-affinity groups."
     )
     # What is left of a machine that was never made goes at once.
     assert (first["destroyed"], names(double)) == ([], ["a", "c"])
@@ -107,7 +107,7 @@ def test_an_operation_that_times_out_says_what_to_do(run, double):
     double.cloud.faults.append(Fault("create-instance", "", reason="unknown", outcome="timeout"))
     failed = run(**wish("a"))
     assert failed["failed_parts"]["a"].endswith(
-        "(timeout, unknown). Exoscale took too long: run again to see the result."
+        "(timeout, unknown). The operation timed out at Exoscale: run again to check the result."
     )
 
 
@@ -116,7 +116,7 @@ def test_an_operation_that_stays_pending_is_taken_up_by_the_next_run(run, double
     go = threading.Event()
     double.cloud.seconds["create-instance"] = lambda name: go.wait(30) * 0
     first = run(job_timeout=4, **wish("a"))  # what comes before the creation takes a second of it on a busy computer
-    assert "it still runs" in first["failed_parts"]["a"]
+    assert "timed out after" in first["failed_parts"]["a"]
     assert double.instance("a")["labels"] == LABELS
     go.set()
     second = run(**wish("a"))
@@ -173,7 +173,9 @@ def test_a_group_that_nobody_asked_for_stays_and_is_told(run, double):
     double.add_instance("a", labels=LABELS, security_groups=[{"id": default["id"]}])
     result = run(**wish("a"))
     assert len(double.instance("a")["security-groups"]) == 2
-    assert any("a has security groups blue, default (wanted: blue)" in text for text in result["warnings"])
+    assert any(
+        "a has extra security groups (actual: blue, default; configured: blue)" in text for text in result["warnings"]
+    )
     assert "destroy" not in "".join(result["warnings"])
 
 
@@ -182,7 +184,10 @@ def test_a_network_that_cannot_be_joined_is_told_and_joined_by_the_next_run(run,
     asked["machines"][0]["networks"] = ["backend"]
     double.cloud.faults.append(Fault("attach-instance-to-private-network", "no lease", reason="busy"))
     first = run(**asked)
-    assert (first["deployed"], "Could not put a into the private network backend: Exoscale attach" in first["msg"]) == (
+    assert (
+        first["deployed"],
+        "Could not complete attachment of a to private network backend: Exoscale attach" in first["msg"],
+    ) == (
         ["a"],
         True,
     )
@@ -209,7 +214,9 @@ def test_a_machine_that_was_there_before_its_anti_affinity_group_is_told(run, do
     result = run(**wish("a", "b", spread=["mesos_slave"]))
     assert result["deployed"] == ["b"]
     assert any(
-        "a has affinity groups none (wanted: aurora-cluster-blue-mesos_slave)" in one for one in result["warnings"]
+        "a differs from its configuration in affinity groups (actual: none; configured: aurora-cluster-blue-mesos_slave)"
+        in one
+        for one in result["warnings"]
     )
 
 
@@ -221,7 +228,9 @@ def test_an_anti_affinity_group_of_the_users_own_is_told_only_where_it_is_missin
     assert run(**asked)["warnings"] == []
     asked["machines"][1]["affinity_groups"] = ["mine"]
     (warning,) = run(**asked)["warnings"]
-    assert warning.startswith("b has affinity groups aurora-cluster-blue-mesos_slave (wanted: ")
+    assert warning.startswith(
+        "b differs from its configuration in affinity groups (actual: aurora-cluster-blue-mesos_slave; configured: "
+    )
 
 
 def test_the_newest_template_of_a_name_is_taken_and_an_older_one_is_no_difference(run, double):
@@ -247,7 +256,10 @@ def test_what_differs_and_cannot_be_changed_is_told(run):
     asked["machines"][0]["offering"] = "standard.large"
     result = run(**asked)
     assert result["changed"] is False
-    assert "a has offering standard.small (wanted: standard.large)" in result["warnings"][0]
+    assert (
+        "a differs from its configuration in offering (actual: standard.small; configured: standard.large)"
+        in result["warnings"][0]
+    )
 
 
 def test_groups_keys_disk_and_user_data_of_one_machine(run, double):
@@ -275,7 +287,7 @@ def test_a_machine_in_another_zone_is_found(run, double):
     asked["machines"][0]["zone"] = "de-fra-1"
     result = run(**asked)
     assert (result["deployed"], names(double)) == ([], ["a"])
-    assert "a has zone ch-gva-2 (wanted: de-fra-1)" in result["warnings"][0]
+    assert "a differs from its configuration in zone (actual: ch-gva-2; configured: de-fra-1)" in result["warnings"][0]
 
 
 def test_all_of_a_cluster_goes_and_nothing_else(run, double):
@@ -367,6 +379,6 @@ def test_instances_that_an_earlier_run_destroys_are_waited_for(run, double, stat
     run(**asked)
     double.cloud.hypervisors = 2
     double.cloud.seconds["delete-instance"] = 2
-    assert "it still runs" in run(**removal(job_timeout=1))["msg"]
+    assert "timed out after" in run(**removal(job_timeout=1))["msg"]
     result = run(**(asked if state == "present" else removal()))
     assert (result["failed"], names(double)) == (False, ["a", "b"] if state == "present" else [])

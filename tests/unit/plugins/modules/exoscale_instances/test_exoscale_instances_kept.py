@@ -19,7 +19,7 @@ def test_a_machine_that_ran_and_is_in_error_stays(run, double, check_mode):
     double.cloud.calls.clear()
     result = run(check_mode=check_mode, purge=True, **wish("a", "b"))
     ident = double.instance("a")["id"]
-    assert f"- a: the machine {ident} is in state error, and a machine that exists is never destroyed" in result["msg"]
+    assert f"- a: machine {ident} is in state error and will not be recreated automatically" in result["msg"]
     assert (writes(double), names(double)) == ([], ["a", "b"])
 
 
@@ -31,7 +31,7 @@ def test_a_state_that_nobody_knows_yet_is_named(run, double):
     double.server.intercept = lambda operation, call: (
         (200, "application/json", document) if (operation, call.zone) == ("list-instances", "ch-gva-2") else None
     )
-    assert "is in state hibernating, and a machine that exists is never destroyed" in run(**wish("a"))["msg"]
+    assert "is in state hibernating and will not be recreated automatically" in run(**wish("a"))["msg"]
     assert writes(double) == []
 
 
@@ -40,7 +40,7 @@ def test_a_creation_that_took_too_long_leaves_the_machine(run, double):
     double.cloud.faults.append(Fault("create-instance", "", reason="unknown", outcome="timeout"))
     assert run(**wish("a"))["failed"]
     assert (names(double), double.cloud.calls["delete-instance"]) == (["a"], 0)
-    assert "a: the machine" in run(**wish("a"))["msg"]
+    assert "a: machine" in run(**wish("a"))["msg"]
 
 
 def test_a_machine_in_two_groups_is_made(run, double):
@@ -73,7 +73,7 @@ def test_a_label_with_a_comma_means_the_same_and_is_written_anew_with_others(run
 def test_a_label_that_a_machine_carries_is_one_that_exoscale_takes(run, double):
     """The vendor's page says that a value should not begin with a digit, and nobody knows how strict that is."""
     refused = run(**wish("a", cluster="2nd"))["msg"]
-    assert "a: cluster: Exoscale accepts no label '2nd'" in refused
+    assert "a: cluster: '2nd' is not a valid Exoscale label value" in refused
     assert writes(double) == []
     double.add_instance("a", labels={"aurora_cluster": "2nd", "aurora_role": "mesos_slave"})
     asked = wish("a", cluster="2nd")
@@ -87,7 +87,10 @@ def test_an_anti_affinity_group_that_would_be_too_large_is_told_before(run, doub
     for number in range(7):
         double.add_instance(f"other{number}", anti_affinity_groups=ident)
     asked = {**wish(), "machines": [machine(name, affinity_groups=["mine"]) for name in "ab"]}
-    assert "a, b: the anti-affinity group mine has 7 machines, and Exoscale keeps 8 apart" in run(**asked)["msg"]
+    assert (
+        "a, b: anti-affinity group mine would have 9 machines (7 existing), but Exoscale allows at most 8"
+        in run(**asked)["msg"]
+    )
     assert writes(double) == []
 
 
@@ -99,7 +102,7 @@ def test_a_group_that_a_rule_of_another_lets_in_is_told_with_its_name(run, doubl
     done = run(**removal())
     assert (done["failed"], done["warnings"]) == (
         False,
-        ["The security group blue stays: rules of default refer to it: remove them, and run again."],
+        ["Keeping security group blue: it is referenced by rules in default. Remove those rules and run again."],
     )
     double.cloud.by_name("security-group", "default")["rules"].clear()
     assert run(**removal())["warnings"] == []
@@ -120,5 +123,5 @@ def test_what_a_cut_off_removal_left_goes_with_the_next(run, double):
 @pytest.mark.parametrize("name", ["my key", "-key", "k" * 256])
 def test_an_ssh_key_needs_a_name_that_exoscale_takes(run, double, name):
     result = run(**wish("a", key_pair={"name": name, "public_key": PUBLIC_KEY}))
-    assert f"key_pair: '{name}' is not a valid name for an ssh key at Exoscale" in result["msg"]
+    assert f"key_pair: '{name}' is not a valid Exoscale SSH key name" in result["msg"]
     assert writes(double) == []

@@ -20,37 +20,52 @@ NOISE = os.urandom(30000).hex()
 @pytest.mark.parametrize(
     ("fields", "text"),
     [
-        ({"zone": "ch-gva-1"}, "a: There is no zone 'ch-gva-1' that this key can see. Near matches: ch-gva-2"),
-        ({"offering": "Medium"}, "There is no offering 'Medium' that this key can see. Near matches: standard.medium."),
-        ({"offering": "gpu.large"}, "the offering gpu.large is not open to your organisation: ask Exoscale's support"),
+        ({"zone": "ch-gva-1"}, "a: Zone 'ch-gva-1' not found or not visible to this API key. Similar names: ch-gva-2"),
+        (
+            {"offering": "Medium"},
+            "Offering 'Medium' not found or not visible to this API key. Similar names: standard.medium.",
+        ),
+        ({"offering": "gpu.large"}, "offering gpu.large is not enabled for your organisation: ask Exoscale support"),
         (
             {"offering": "standard.tiny", "least_memory": 2048},
-            "has 1024 MB of memory, and 2048 MB are needed. Large enough: standard.small",
+            "has only 1024 MB of memory, but 2048 MB is required. Offerings with enough memory: standard.small",
         ),
-        ({"template": "Debian"}, "There is no template 'Debian' that this key can see. Near matches: Linux Debian"),
-        ({"root_disk": 5}, "root_disk is 5 GB, and the template Linux Debian 12 (Bookworm) 64-bit needs 10 GB or more"),
-        ({"networks": ["frankfurt"]}, "There is no private network 'frankfurt' that this key can see"),
-        ({"security_groups": ["nobody"]}, "There is no security group 'nobody'"),
-        ({"affinity_groups": ["nobody"]}, "There is no anti-affinity group 'nobody'"),
-        ({"key_pair": "nobody"}, "There is no key pair 'nobody'"),
-        ({"user_data": NOISE}, "bytes when compressed and encoded, and Exoscale takes 32768: shorten it"),
+        (
+            {"template": "Debian"},
+            "Template 'Debian' not found or not visible to this API key. Similar names: Linux Debian",
+        ),
+        (
+            {"root_disk": 5},
+            "root_disk (5 GB) must be between 10 and 51200 GB for template Linux Debian 12 (Bookworm) 64-bit",
+        ),
+        ({"networks": ["frankfurt"]}, "Private network 'frankfurt' not found or not visible to this API key"),
+        ({"security_groups": ["nobody"]}, "Security group 'nobody' not found"),
+        ({"affinity_groups": ["nobody"]}, "Anti-affinity group 'nobody' not found"),
+        ({"key_pair": "nobody"}, "Key pair 'nobody' not found"),
+        (
+            {"user_data": NOISE},
+            "bytes after compression and encoding, which exceeds Exoscale's 32768-byte limit: shorten it",
+        ),
         (
             {"user_data": {"packages": ["curl"]}},
-            "a: user_data is not text: write `|` after its name, and `#cloud-config`",
+            "a: user_data must be a string: use a YAML block scalar (`user_data: |`) with `#cloud-config`",
         ),
         ({"tags": {"cost": ["a"]}}, "'cost'"),
-        ({"tags": {"aurora_cluster": "green"}}, "follow from the cluster and the groups: leave them out"),
-        ({"name": "a_b"}, "a machine's name consists of letters, digits and inner hyphens"),
+        ({"tags": {"aurora_cluster": "green"}}, "are set automatically from `cluster` and `groups`: remove them"),
+        ({"name": "a_b"}, "invalid machine name: use up to 63 letters, digits and hyphens"),
         (
             {"tags": {"site": "ch/gva"}},
-            "a: the tag 'site': Exoscale accepts no label 'ch/gva': use letters, digits and * + !",
+            "a: tag 'site': 'ch/gva' is not a valid Exoscale label value: use up to 128 letters, digits and symbols (* + !",
         ),
-        ({"tags": {"site": "two words"}}, "Exoscale accepts no label 'two words'"),
-        ({"tags": {"rack": 7}}, "Exoscale accepts no label '7'"),
-        ({"tags": {"owner": "Zoë"}}, "Exoscale accepts no label 'Zoë'"),
-        ({"tags": {"site": "x" * 129}}, "128 at most, and no digit at the beginning"),
-        ({"groups": ["g" * 64, "h" * 64]}, "a: groups: Exoscale accepts no label"),
-        ({"groups": ["ungrouped"]}, "a: groups: 'ungrouped' cannot be a group of the inventory"),
+        ({"tags": {"site": "two words"}}, "'two words' is not a valid Exoscale label value"),
+        ({"tags": {"rack": 7}}, "'7' is not a valid Exoscale label value"),
+        ({"tags": {"owner": "Zoë"}}, "'Zoë' is not a valid Exoscale label value"),
+        (
+            {"tags": {"site": "x" * 129}},
+            "up to 128 letters, digits and symbols (* + ! - _ ?), not starting with a digit",
+        ),
+        ({"groups": ["g" * 64, "h" * 64]}, f"a: groups: '{'g' * 64}+{'h' * 64}' is not a valid Exoscale label value"),
+        ({"groups": ["ungrouped"]}, "a: groups: 'ungrouped' is not a valid inventory group name"),
     ],
 )
 def test_a_wish_that_cannot_be_fulfilled(run, double, fields, text):
@@ -86,8 +101,8 @@ def test_all_that_is_wrong_is_told_at_once(run):
 def test_a_strangers_machine_has_the_name(run, double):
     double.add_instance("a")
     result = run(**wish("a"))
-    assert "a: the zone ch-gva-2 has a machine of this name" in result["msg"]
-    assert "choose another name, or give that machine the tag aurora_cluster=blue" in result["msg"]
+    assert "a: zone ch-gva-2 already has a machine with this name" in result["msg"]
+    assert "use a different name, or tag that machine with aurora_cluster=blue" in result["msg"]
     assert writes(double) == []
 
 
@@ -95,7 +110,7 @@ def test_another_cluster_has_the_name(run, double):
     run(**wish("a", cluster="green"))
     double.cloud.calls.clear()
     said = run(**wish("a"))["msg"]
-    assert "that belongs to the cluster green: choose another name" in said
+    assert "that belongs to cluster green: use a different name" in said
     # Who gives it another tag hands it over, and its own cluster makes it anew.
     assert "tag" not in said
     assert writes(double) == []
@@ -106,17 +121,17 @@ def test_another_cluster_has_the_name(run, double):
     [
         (
             {"secret": "another"},
-            "Invalid request signature (403). Check the key (from option `key`) and its secret, and that the key's role permits",
+            "Invalid request signature (403). Check the API key (from option `key`) and its secret, and that the key's role permits",
         ),
-        ({"secret": ""}, "The secret of an Exoscale API key is not given. Give `secret` or EXOSCALE_API_SECRET."),
+        ({"secret": ""}, "Missing Exoscale API secret. Set `secret` (or EXOSCALE_API_SECRET)."),
         ({"endpoint": "http://127.0.0.1:1/v2"}, "Connection refused. Check the endpoint"),
-        ({"endpoint": "exoscale"}, "cannot be used. It has to be a URL such as"),
-        ({"endpoint": "https://[fe80::1/v2"}, "cannot be used. It has to be a URL such as"),
-        ({"timeout": 0.1}, "It has to be a number of seconds, 1 or more."),
+        ({"endpoint": "exoscale"}, "for option `endpoint`. Expected a URL such as"),
+        ({"endpoint": "https://[fe80::1/v2"}, "for option `endpoint`. Expected a URL such as"),
+        ({"timeout": 0.1}, "Expected a number of seconds (at least 1)."),
         ({"endpoint": "http://127.0.0.1:80a/v2"}, "Check the endpoint, HTTPS_PROXY, HTTP_PROXY and NO_PROXY."),
         ({"endpoint": "http://exoscale..invalid/v2"}, "Check the endpoint, HTTPS_PROXY, HTTP_PROXY and NO_PROXY."),
-        ({"zones": ["gva"]}, "There is no zone 'gva'"),
-        ({"zones": ["de-fra-1"]}, "a: `zones` leaves out its zone ch-gva-2"),
+        ({"zones": ["gva"]}, "Zone 'gva' not found"),
+        ({"zones": ["de-fra-1"]}, "a: zone ch-gva-2 is not listed in `zones`"),
     ],
 )
 def test_a_connection_that_is_wrong(run, monkeypatch, options, text):
@@ -142,7 +157,7 @@ def test_a_proxy_with_a_typo_is_told_without_its_password(run, monkeypatch):
     monkeypatch.setenv("http_proxy", "http://me:pass/word@proxy:3128")
     monkeypatch.setenv("no_proxy", "")
     result = run(**wish("a"))
-    assert "or the address of a proxy, is not written as an address is" in result["msg"]
+    assert "or a proxy URL is malformed" in result["msg"]
     assert "pass" not in str(result)
 
 
@@ -168,9 +183,9 @@ def test_what_a_role_forbids_to_look_up_keeps_no_machine(run, double, operation,
     double.cloud.faults.append(Fault(operation, "Forbidden by role policy", 403, where="call", times=None))
     done = run(**removal())
     assert (done["failed"], done["destroyed"]) == (False, ["a", "b"])
-    assert [warning.split(" may be left in the cloud. Exoscale ")[0] for warning in done["warnings"]] == [left] * bool(
+    assert [warning.split(" may have been left behind in the cloud. Exoscale ")[0] for warning in done["warnings"]] == [
         left
-    )
+    ] * bool(left)
 
 
 @pytest.mark.parametrize(
@@ -199,11 +214,11 @@ def test_a_damaged_public_key_makes_no_machine_and_keeps_none(run, double):
     damaged = {"key_pair": {"name": "blue", "public_key": "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIE me"}}
     double.cloud.calls.clear()
     refused = run(**{**wish("a", "b"), **damaged})["msg"]
-    assert "- public_key: this is incomplete or damaged: copy the whole key again" in refused
+    assert "- public_key: the value is truncated or corrupt: copy the whole key again" in refused
     assert writes(double) == []
     done = run(**{**removal(), **damaged})
     assert (done["failed"], done["destroyed"]) == (False, ["a"])
-    assert "The key pair blue stays, because there is no key to compare it with." in done["warnings"][0]
+    assert "Keeping key pair blue because there is no valid public key to compare it with (" in done["warnings"][0]
 
 
 def test_a_limit_that_is_reached(run, double):
@@ -211,16 +226,14 @@ def test_a_limit_that_is_reached(run, double):
     result = run(**wish("a", "b"))
     assert result["deployed"] == ["a"]
     assert result["failed_parts"]["b"].endswith(
-        "(409). The organisation's limit is reached: remove something, or ask Exoscale for a higher limit."
+        "(409). The organisation has reached its quota: delete unused resources, or ask Exoscale to increase the quota."
     )
 
 
 def test_a_limit_of_requests_is_no_quota(run, double):
     text = json.dumps({"message": "API rate limit exceeded, retry after 400 s"})
     double.server.intercept = lambda operation, call: (429, "application/json", text)
-    assert run(**wish("a"))["msg"].endswith(
-        "(429). Run fewer programs with the keys of this organisation at the same time."
-    )
+    assert run(**wish("a"))["msg"].endswith("(429). Run fewer concurrent API clients in this organisation.")
 
 
 def test_one_machine_takes_the_place_of_another_at_the_limit(run, double):
@@ -245,12 +258,12 @@ def test_a_machine_that_is_protected(run, double):
     [
         (
             {"security_group": {"name": "default", "admin_cidrs": ["203.0.113.0/24"]}},
-            "there is a group default that this cluster did not create",
+            "group default already exists and does not belong to this cluster",
         ),
-        ({"security_group": {"name": "blue", "admin_cidrs": ["203.0.113.1/24"]}}, "203.0.113.0/24 would be"),
+        ({"security_group": {"name": "blue", "admin_cidrs": ["203.0.113.1/24"]}}, "did you mean 203.0.113.0/24?"),
         ({"security_group": {"name": "blue", "admin_cidrs": []}}, "admin_cidrs is empty"),
-        ({"key_pair": {"name": "blue", "public_key": "nonsense"}}, "this is not an ssh public key"),
-        ({"key_pair": {"name": "blue"}}, "key pair blue, and no public_key to register"),
+        ({"key_pair": {"name": "blue", "public_key": "nonsense"}}, "the value is not an SSH public key"),
+        ({"key_pair": {"name": "blue"}}, "key pair blue not found in the cloud, and public_key is not set"),
     ],
 )
 def test_who_gets_in_is_wrong(run, double, groups, text):
@@ -260,13 +273,13 @@ def test_who_gets_in_is_wrong(run, double, groups, text):
 
 def test_nine_masters_cannot_be_kept_apart(run, double):
     result = run(**wish(*(f"m{number}" for number in range(9)), spread=["mesos_slave"]))
-    assert "9 machines would be in aurora-cluster-blue-mesos_slave, and Exoscale keeps 8 apart at most" in result["msg"]
+    assert "aurora-cluster-blue-mesos_slave would have 9 machines, but Exoscale allows at most 8" in result["msg"]
     assert writes(double) == []
 
 
 def test_an_anti_affinity_group_of_somebody_else(run, double):
     double.cloud.add("anti-affinity-group", {"name": "aurora-cluster-blue-mesos_slave", "description": "mine"})
-    assert "that this cluster did not create" in run(**wish("a", "b", spread=["mesos_slave"]))["msg"]
+    assert "already exists and does not belong to this cluster" in run(**wish("a", "b", spread=["mesos_slave"]))["msg"]
 
 
 @pytest.mark.parametrize(
@@ -312,7 +325,7 @@ def test_a_library_that_sends_in_another_way_is_told_before_anything_is_changed(
             del self.http_client
 
     monkeypatch.setattr(client, "Library", Newer)
-    assert "sends requests in a way that is not known here. Install the version that" in run(**wish("a"))["msg"]
+    assert "is not compatible with this collection. Install the tested version" in run(**wish("a"))["msg"]
     assert writes(double) == []
 
 
@@ -330,16 +343,16 @@ def test_a_zone_that_does_not_answer_is_named(run, double, monkeypatch):
         client.Exoscale, "zones", lambda self: [{"name": "ch-gva-2", "api-endpoint": double.endpoint}, dead]
     )
     result = run(**wish("a"))
-    assert "no connection to http://127.0.0.1:1/v2" in result["msg"]
+    assert "cannot reach http://127.0.0.1:1/v2" in result["msg"]
     assert writes(double) == []
 
 
 @pytest.mark.parametrize(
     ("zones", "text"),
     [
-        ([], "the answer does not name the zones"),
-        ([{"api-endpoint": "http://127.0.0.1:1/v2"}], "the answer does not name the zones"),
-        ([{"name": "de-fra-1"}], "the answer has no endpoint for the zone de-fra-1"),
+        ([], "the response has no valid zone list"),
+        ([{"api-endpoint": "http://127.0.0.1:1/v2"}], "the response has no valid zone list"),
+        ([{"name": "de-fra-1"}], "the response has no endpoint for zone de-fra-1"),
     ],
 )
 def test_zones_that_are_not_told_do_not_hide_machines(run, double, zones, text):
@@ -408,7 +421,7 @@ def test_a_machine_that_is_told_in_another_way_is_the_same(run, double, fields):
 def test_a_machine_without_a_name_is_not_made_again(run, double):
     run(**wish("a"))
     told(double, "/instance", "instances", lambda row: {"name": None})
-    assert "a: may exist already" in run(**wish("a"))["msg"]
+    assert "a: may already exist" in run(**wish("a"))["msg"]
     assert len(double.cloud.rows["instance"]) == 1
 
 
@@ -431,11 +444,11 @@ def test_memory_that_is_not_known_to_be_too_little(run, double, memory):
     assert run(**asked)["deployed"] == ["a"]
 
 
-@pytest.mark.parametrize(("document", "text"), [({}, "names no operation"), ({"message": "no room"}, "no room")])
+@pytest.mark.parametrize(("document", "text"), [({}, "has no operation ID"), ({"message": "no room"}, "no room")])
 def test_a_change_that_is_no_operation_is_told(run, double, document, text):
     double.server.intercept = lambda operation, call: (
         (200, "application/json", json.dumps(document)) if operation == "create-instance" else None
     )
     result = run(**wish("a"))
     assert text in result["failed_parts"]["a"]
-    assert "Run again to see the result" in result["failed_parts"]["a"]
+    assert "Run again to check the result" in result["failed_parts"]["a"]
