@@ -65,7 +65,7 @@ def zookeeper(host: str, port: int) -> dict[str, object]:
             figures.update(zip(names, told.get(words, "").split("/")))
         figures["zk_server_state"] = told.get("Mode")
     if not figures.get("zk_server_state"):
-        raise ValueError("this ZooKeeper server does not serve: it finds no majority, or is no ZooKeeper server")
+        raise ValueError("the target is not serving requests: it has no quorum, or is not a ZooKeeper server")
     return {**figures, "zk_leads": int(figures["zk_server_state"] in ("leader", "standalone"))}
 
 
@@ -82,10 +82,10 @@ def page(url: str, known: bool) -> dict[str, object]:
         with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url, timeout=TIMEOUT) as answer:
             status, body = answer.status, answer.read()
     if status != 200:
-        raise ValueError(f"it answered with status {status}")
+        raise ValueError(f"the target returned HTTP {status}")
     figures = json.loads(body)
     if not isinstance(figures, dict):
-        raise ValueError("its answer has no names")
+        raise ValueError("the response is not a JSON object")
     return figures
 
 
@@ -129,7 +129,7 @@ class Exporter(BaseHTTPRequestHandler):
         try:
             found = Figures(figures_of(url, url in urls_in(self.targets, self.targets.stat().st_mtime_ns)))
             if not found.numbers:
-                raise ValueError("its answer has no figures")
+                raise ValueError("the response contains no metrics")
             registry.register(found)
             body = generate_latest(registry)
         except (OSError, ValueError, HTTPException) as error:

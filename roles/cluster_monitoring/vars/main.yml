@@ -154,7 +154,7 @@ __cluster_monitoring_graphs:
       - {name: processors, query: max(master_cpus_percent)}
       - {name: memory, query: max(master_mem_percent)}
       - {name: disk, query: max(master_disk_percent)}
-  - title: Processors in use
+  - title: CPU in use
     unit: share
     lines:
       - query: topk(8, 1 - avg by (machine) (rate(node_cpu_seconds_total{mode="idle"}[5m])))
@@ -170,7 +170,7 @@ __cluster_monitoring_graphs:
     unit: share
     lines:
       - query: topk(8, max by (machine) (jvm_memory_heap_mb_used / jvm_memory_heap_mb_max))
-  - title: ZooKeeper's answer takes
+  - title: ZooKeeper latency
     unit: ms
     lines:
       - query: topk(8, max by (machine) (zk_avg_latency))
@@ -179,6 +179,6 @@ __cluster_monitoring_now:
   - {title: Leading Aurora scheduler, query: framework_registered == 1, label: machine}
   - {title: Active Mesos agents, query: sum(master_slaves_active)}
   - {title: Running tasks, query: sum(master_tasks_running)}
-  - {title: Waiting tasks, query: sum(task_store_PENDING)}
+  - {title: Pending tasks, query: sum(task_store_PENDING)}
   - {title: Allocated memory, query: max(master_mem_percent), unit: share}
 __cluster_monitoring_name: "{{ groups | aurora.cluster.cluster_name(hostvars) }}"

@@ -150,4 +150,4 @@ def test_zookeeper_without_mntr_tells_the_most_important_figures(ask, monkeypatc
     assert {"zk_avg_latency 0.5", "zk_outstanding_requests 0.0", "zk_znode_count 5.0", f"zk_leads {leads}.0"} <= {
         *figures
     }
-    assert (alone[0], "finds no majority" in alone[1][0]) == (502, True)
+    assert (alone[0], "has no quorum" in alone[1][0]) == (502, True)
