@@ -94,7 +94,8 @@ def ask(host: str, port: int, timeout: float) -> dict[str, str]:
             while chunk := connection.recv(4096):
                 answer += chunk
     except OSError as error:
-        mode = "silent" if isinstance(error, TimeoutError) else "down"
+        # Before Python 3.10 these are two classes.
+        mode = "silent" if isinstance(error, (TimeoutError, socket.timeout)) else "down"
         return {"mode": mode, "version": "", "message": f"{host}:{port}: {error}"}
     return parse(answer.decode("utf-8", "replace"))
 
