@@ -6,7 +6,7 @@ DOCUMENTATION:
   short_description: The plan of a run, from the facts about the machines
   description:
     - Compares the facts that the roles' entry point C(look) gathered with the inventory, and gives each machine and component one state.
-    - The states are V(same), V(start), V(restart), V(install), V(new), V(left) or V(refused).
+    - The states are V(same), V(repair), V(start), V(restart), V(install), V(new), V(left) or V(refused).
     - Changes nothing and sends no requests.
   positional: groups, hosts, components, restart, operation, gone
   options:
