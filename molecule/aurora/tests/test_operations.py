@@ -103,7 +103,7 @@ def test_a_restore_ends_when_all_tasks_run(backup):
     before = all_running()
     CLUSTER.machine("one").check_output(f"aurora job killall --no-batching {JOB}")
     said = play("restore", restore_from=str(backup))
-    assert f"All {COUNT} tasks run." in said
+    assert f"All {COUNT} tasks are running." in said
     assert len(tasks()[0].keys() - before.keys()) == COUNT
 
 
@@ -119,8 +119,8 @@ def test_a_cluster_that_runs_is_secured(way, tmp_path_factory):
     again = CLUSTER.play("site.yml", variables=secured, timeout=1200)
     assert (again.status, again.changes) == (0, {}), again.said
     audit = CLUSTER.play("playbooks/audit.yml", variables=secured, timeout=600)
-    assert "can stop aurora_scheduler on port 8081 without a login" in audit.words
-    assert "accepts commands without a login" not in audit.words
+    assert "can stop aurora_scheduler on port 8081 without authentication" in audit.words
+    assert "accepts commands without authentication" not in audit.words
 
 
 def test_the_cluster_stands_failures_without_loss(tmp_path_factory):

@@ -69,11 +69,11 @@ def test_machines_that_do_not_answer_are_all_named_before_any_change():
 @pytest.mark.parametrize(
     ("skipped", "said"),
     [
-        ([], "but not 9.9.9: put it there, or set mesos_master_package_version"),
+        ([], "but not 9.9.9: add that version, or change mesos_master_package_version"),
         # Preflight finds that out before any machine is asked; without it, the role does.
         (
             ["--skip-tags", "preflight"],
-            "mesos-master: mesos_master could not install mesos 9.9.9 (mesos_master_package_name",
+            "mesos-master: mesos_master: failed to install mesos 9.9.9 (mesos_master_package_name",
         ),
     ],
 )

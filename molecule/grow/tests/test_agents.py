@@ -40,7 +40,8 @@ def play(name: str, machine: str = "", **variables) -> str:
     [
         (
             "one,two,three",
-            "one, two, three: not drained. The other agents have no room for 1 of the tasks there. These would wait: www-data/prod/hello",
+            "Cannot drain one, two, three: the remaining agents do not have enough resources for 1 of the tasks. "
+            "These tasks would stay pending: www-data/prod/hello",
         ),
         ("two,four", "Nothing has been changed. This run cannot continue: - four: no such agent."),
     ],
@@ -71,7 +72,7 @@ def test_an_agent_is_changed_removed_and_added_while_its_job_runs_elsewhere():
     assert {name for name in NAMES if after[name]["id"] != before[name]["id"]} == {busy}
     assert host() != busy
 
-    CLUSTER.cut("Stop and disable: the Mesos agent", "playbooks/remove.yml", variables={"machines": busy})
+    CLUSTER.cut("Stop and disable the Mesos agent", "playbooks/remove.yml", variables={"machines": busy})
     play("remove", busy)
     assert {*agents()} == {*NAMES} - {busy}
     assert not CLUSTER.machine(busy).service("mesos-agent").is_running

@@ -54,7 +54,7 @@ def test_a_backup_says_what_is_in_it_and_is_its_owners_alone(backup):
 def test_a_place_that_has_no_room_or_is_none_is_told_and_nothing_stays(tmp_path):
     run = CLUSTER.play("playbooks/backup.yml", variables={"backup_directory": "/proc/none"})
     assert (run.status != 0, run.changes) == (True, {}), run.said
-    assert "name one with -e backup_directory=" in run.words
+    assert "specify one with -e backup_directory=" in run.words
 
     subprocess.run(["mount", "-t", "tmpfs", "-o", "size=8k", "tmpfs", tmp_path], check=True)
     try:
@@ -103,7 +103,7 @@ def test_a_timer_makes_backups(tmp_path):
 def test_a_backup_is_refused_over_live_jobs_if_it_is_damaged_and_without_the_clusters_name(backup, tmp_path):
     run = restore(backup)
     assert (run.status != 0, run.changes) == (True, {}), run.said
-    assert "These running tasks may be missing in the backup: www-data/prod/hello" in run.words
+    assert "These running tasks may be missing from the backup: www-data/prod/hello" in run.words
 
     damaged = tmp_path / "damaged"
     damaged.mkdir()
@@ -113,7 +113,7 @@ def test_a_backup_is_refused_over_live_jobs_if_it_is_damaged_and_without_the_clu
         file.write(b"more")
     run = restore(damaged, restore_over_tasks=True)
     assert (run.status != 0, run.changes) == (True, {}), run.said
-    assert "zookeeper-0.tar.gz is damaged" in run.words
+    assert "zookeeper-0.tar.gz is corrupt" in run.words
 
     run = restore(backup, restore_over_tasks=True)
     assert (run.status != 0, run.changes) == (True, {}), run.said
@@ -140,7 +140,7 @@ def test_what_was_taken_off_the_machines_comes_back_from_the_backup(backup):
     CLUSTER.cut("Replace the state with the saved one:", "playbooks/restore.yml", variables=confirmed)
     run = CLUSTER.play("playbooks/restore.yml", variables=confirmed)
     assert run.status == 0, run.said
-    assert "1 jobs (www-data: 1)" in run.words.partition("RESTORED: the backup of 2")[2]
+    assert "1 job (www-data: 1)" in run.words.partition("RESTORED: the backup from 2")[2]
     assert znode("get /kept") == "by-the-backup"
     assert sorted(agents()) == sorted(NAMES)
     deadline = time.monotonic() + 60

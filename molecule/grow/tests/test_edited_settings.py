@@ -46,8 +46,8 @@ def test_settings_that_were_typed_anew_are_the_same(one):
 @pytest.mark.parametrize(
     ("line", "said"),
     [
-        ("MESOS_WORK_DIR=/srv/moved", "the directory of the registry from /srv/moved to /var/lib/mesos/master"),
-        ("export MESOS_WORK_DIR=/srv/moved", f"{MASTER} does not say where the data is"),
+        ("MESOS_WORK_DIR=/srv/moved", "the registry directory from /srv/moved to /var/lib/mesos/master"),
+        ("export MESOS_WORK_DIR=/srv/moved", f"{MASTER} does not specify the data directory"),
     ],
 )
 def test_a_master_does_not_begin_without_the_registry_that_was_moved(one, line, said):

@@ -46,24 +46,24 @@ def test_three_of_each_are_not_made_of_one_in_passing(before):
     newcomers = "; ".join(
         f"{component} on two, three" for component in ("zookeeper", "mesos_master", "aurora_scheduler")
     )
-    assert f"{newcomers}: is new beside one, where the state is" in said
+    assert f"{newcomers}: cannot add a new member while changes to the existing members (one) are refused" in said
     assert (
-        "zookeeper on one: the group zookeeper would change the members of the ensemble from one alone to 1=one 2=two 3=three"
+        "zookeeper on one: the zookeeper group would change the ensemble membership from one (standalone) to 1=one 2=two 3=three"
         in said
     )
     assert (
-        "mesos_master on one: mesos_master_quorum or the group mesos_master would change how many masters must agree from 1 to 2"
+        "mesos_master on one: mesos_master_quorum or the mesos_master group would change the master quorum from 1 to 2"
         in said
     )
     assert (
-        "aurora_scheduler on one: aurora_scheduler_log_quorum_size or the group aurora_scheduler would change" in said
+        "aurora_scheduler on one: aurora_scheduler_log_quorum_size or the aurora_scheduler group would change" in said
     )
     assert znode("get /precious") == "the-only-copy"
 
 
 def test_new_members_are_not_started_behind_a_limit_either(before):
     said = refused(before, "-i", HERE / "inventory_grown.yml", "--limit", "two")
-    assert "zookeeper on two: is new, and this run has not looked at one, three" in said
+    assert "zookeeper on two: cannot add a new member: this run did not inspect one, three" in said
 
 
 def test_what_a_daemon_is_is_not_changed_in_passing(before):
@@ -71,21 +71,21 @@ def test_what_a_daemon_is_is_not_changed_in_passing(before):
         "zookeeper_data_dir": ("/srv/zookeeper", "the data directory from /var/lib/zookeeper to /srv/zookeeper"),
         "zookeeper_data_log_dir": (
             "/srv/log",
-            "the directory of the transaction log from /var/lib/zookeeper to /srv/log",
+            "the transaction log directory from /var/lib/zookeeper to /srv/log",
         ),
         "mesos_master_work_dir": (
             "/srv/mesos",
-            "the directory of the registry from /var/lib/mesos/master to /srv/mesos",
+            "the registry directory from /var/lib/mesos/master to /srv/mesos",
         ),
-        "mesos_master_zk": ("zk://one:2181/other", "the masters elect their leader from /mesos to /other"),
-        "mesos_slave_work_dir": ("/srv/agent", "the directory of the agent's tasks and identity"),
+        "mesos_master_zk": ("zk://one:2181/other", "master leader election from /mesos to /other"),
+        "mesos_slave_work_dir": ("/srv/agent", "the agent's work directory"),
         "mesos_slave_attributes": ({"host": "a"}, "the agent's attributes from host:one to host:a"),
         "mesos_slave_resources": ({"cpus": 2}, "the agent's resources from cpus:1;disk:2048;mem:512 to cpus:2"),
         "mesos_slave_port": (5052, "the agent's port from 5051 to 5052"),
-        "aurora_scheduler_log_file_path": ("/srv/db", "the directory of the replicated log"),
+        "aurora_scheduler_log_file_path": ("/srv/db", "the replicated log directory"),
         "aurora_scheduler_serverset_path": (
             "/aurora/other",
-            "the schedulers elect their leader from /aurora/scheduler",
+            "scheduler leader election from /aurora/scheduler",
         ),
     }
     words = refused(before, **{variable: value for variable, (value, _said) in changes.items()})
@@ -119,7 +119,7 @@ def test_a_machine_that_is_no_agent_any_more_is_named_and_left_alone(before, tmp
     cluster = Scenario("mol-grow", without(tmp_path, "mesos_slave", "one"))
     run = cluster.play("playbooks/site.yml")
     assert run.status == 0, run.said
-    assert "mesos_slave one left mesos-agent.service, thermos.service is still there" in run.words
+    assert "mesos_slave one left still installed: mesos-agent.service, thermos.service" in run.words
     started = "systemctl show --property=ActiveEnterTimestampMonotonic --value mesos-agent"
     assert CLUSTER.machine("one").check_output(started) in before["one"]
     # It takes part again as the agent it was.
@@ -145,7 +145,7 @@ def test_a_canary_that_does_not_come_back_ends_the_roll_at_once(before):
     )
     try:
         assert run.status != 0
-        assert "keeps restarting, so the wait was stopped" in run.words
+        assert "stopped waiting because mesos-agent.service has failed or keeps restarting" in run.words
         assert sum(count > 0 for count in run.changed.values()) == 1, run.said
     finally:
         back = CLUSTER.play("playbooks/mesos_slave.yml")

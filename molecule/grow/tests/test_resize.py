@@ -66,7 +66,10 @@ def test_a_dead_machine_gives_way_to_one_of_another_name(before):
     assert "resize_gone" in refused.words
     # Mesos reaches no ZooKeeper while its settings hold a name that nobody knows.
     CLUSTER.cut(
-        "Write settings and units: the Mesos master", "playbooks/resize.yml", *REPLACED, variables={"resize_gone": True}
+        "Write the settings and units for the Mesos master",
+        "playbooks/resize.yml",
+        *REPLACED,
+        variables={"resize_gone": True},
     )
     play("playbooks/hosts.yml", *REPLACED)
     assert all(CLUSTER.machine(name).run("getent hosts five").succeeded for name in NAMES)
@@ -77,7 +80,7 @@ def test_a_dead_machine_gives_way_to_one_of_another_name(before):
 
 
 def test_five_of_each_become_three(before):
-    CLUSTER.cut("Remove the settings:", "playbooks/resize.yml", *LEAVING)  # the unit is gone by then
+    CLUSTER.cut("Remove the settings for", "playbooks/resize.yml", *LEAVING)  # the unit is gone by then
     play("playbooks/resize.yml", *LEAVING)
     assert members(*NAMES, "four", "six") == [NAMES] * 3
     assert held() == before
@@ -85,10 +88,10 @@ def test_five_of_each_become_three(before):
 
 def test_three_of_each_become_one_again(before):
     # Every ZooKeeper server stands still now, and nobody can say who of them knows most, unless they are brought up as they were.
-    CLUSTER.cut("Copy the state from:", "playbooks/resize.yml")
+    CLUSTER.cut("Copy the state from", "playbooks/resize.yml")
     refused = CLUSTER.play("playbooks/resize.yml")
     assert (refused.status != 0, refused.changes) == (True, {}), refused.said
-    assert "Put the group back, fix that with aurora.cluster.site, and run this again." in refused.words
+    assert "Revert the group change, repair the member with aurora.cluster.site, and run this again." in refused.words
     play("site.yml", *GROWN)
     play("playbooks/resize.yml")
     assert members(*NAMES) == [["one"]] * 3

@@ -70,4 +70,7 @@ def test_a_task_lives_on_whose_executor_is_slow_to_come_back_to_its_agent():
 def test_only_what_has_a_daemon_is_restarted():
     run = CLUSTER.play("playbooks/restart.yml", "-e", "restart_components=devtools,zookeeper")
     assert (run.status != 0, run.changes) == (True, {})
-    assert "restart_components names devtools. Set it to one or more of zookeeper, mesos_master" in run.words
+    assert (
+        "restart_components has invalid entries (devtools). Set it to one or more of zookeeper, mesos_master"
+        in run.words
+    )

@@ -113,7 +113,7 @@ def test_nothing_is_restarted_where_a_machine_did_not_get_its_packages():
     playbooks = ["playbooks/install.yml", "playbooks/mesos_master.yml"]
     run = THREE.play(*playbooks, "--limit", "one,two,three", variables=variables)
     assert run.status != 0
-    assert "two: mesos_master could not install mesos 9.9.9 (mesos_master_package_name" in run.words
+    assert "two: mesos_master: failed to install mesos 9.9.9 (mesos_master_package_name" in run.words
     assert (run.changed["one"], run.changed["three"]) == (0, 0)
     assert {unit: starts(unit) for unit in MEMBERS} == before
 
@@ -131,8 +131,8 @@ def test_a_member_without_its_log_copies_that_of_a_quorum_and_of_no_fewer():
         refused = THREE.play("playbooks/aurora_scheduler.yml")
         assert refused.status != 0
         assert set(refused.changed.values()) == {0}
-        emptied = f"aurora_scheduler on {first}, {second}: has no state"
-        assert f"{emptied}, and of one, two, three only {leading} has, fewer" in refused.words
+        emptied = f"aurora_scheduler on {first}, {second}: no local state"
+        assert f"{emptied}. Of one, two, three, only {leading} has state, but a new member must" in refused.words
         THREE.machine(second).check_output(restore)
         run = THREE.play("playbooks/aurora_scheduler.yml")
         assert run.status == 0, run.said

@@ -52,9 +52,9 @@ def test_what_an_open_cluster_lets_everybody_do_is_told():
     run = THREE.play("playbooks/audit.yml")
     assert (run.status != 0, run.changes) == (True, {}), run.said
     for said in (
-        "mesos_master on port 5050 accepts commands without a login",
-        "mesos_slave on port 5051 accepts commands without a login",
-        "aurora_scheduler on port 8081 accepts commands without a login",
+        "mesos_master on port 5050 accepts commands without authentication",
+        "mesos_slave on port 5051 accepts commands without authentication",
+        "aurora_scheduler on port 8081 accepts commands without authentication",
     ):
         assert said in run.words
-    assert "nodes of ZooKeeper, such as /mesos" in run.words
+    assert "of the znodes in ZooKeeper, including /mesos" in run.words

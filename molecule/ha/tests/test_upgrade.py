@@ -72,7 +72,7 @@ def test_a_broken_version_stops_at_the_first_member_and_the_same_command_goes_ba
     [touched] = [name for name, version in versions().items() if version == BROKEN]
     assert touched != leading
     assert {name for name, when in starts(UNIT).items() if when != before[name]} <= {touched}
-    assert f"This run was changing aurora-scheduler {was} to {BROKEN}" in run.words
+    assert f"Attempted change: aurora-scheduler {was} to {BROKEN}" in run.words
     assert sorted(path.name for path in (packages.parent / "backups").glob("*/manifest.json")) == ["manifest.json"]
 
     run = upgrade(packages, OLDER)

@@ -78,7 +78,7 @@ def test_a_cluster_that_runs_is_secured_by_its_own_playbook_alone(wanted):
     refused = THREE.play("site.yml", variables=wanted)
     assert (refused.status != 0, refused.changes) == (True, {}), refused.said
     # Ansible says an error twice, and this one is for all members.
-    assert refused.words.count("Run aurora.cluster.secure, which changes it while the cluster runs") == 2
+    assert refused.words.count("Run aurora.cluster.secure to make the change on the running cluster") == 2
 
     before = tasks()[1]
     run = THREE.play("playbooks/secure.yml", variables=wanted, timeout=2400)

@@ -47,7 +47,7 @@ def test_a_bundle_with_a_file_too_few_or_changed_is_refused(machines, user, play
     lost.unlink()
     changed.write_bytes(kept[changed][:-1])
     refused = play(0, "site", status=2)
-    assert f"not as its SHA256SUMS says ({lost.name} missing and {changed.name} changed)" in refused.words
+    assert f"does not match its SHA256SUMS file ({lost.name} missing, {changed.name} changed)" in refused.words
     assert refused.changes == {}
     for path, content in kept.items():
         path.write_bytes(content)

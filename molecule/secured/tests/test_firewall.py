@@ -73,7 +73,7 @@ except TimeoutError:
 def test_a_network_that_leaves_out_the_controller_is_refused():
     run = CLUSTER.play("playbooks/firewall.yml", variables={"firewall_admin_cidrs": ["192.0.2.0/24"]})
     assert (run.status != 0, run.changes) == (True, {}), run.said
-    assert "nor in firewall_admin_cidrs (192.0.2.0/24). Add it there." in run.words
+    assert "nor in firewall_admin_cidrs (192.0.2.0/24). Add the address to firewall_admin_cidrs." in run.words
 
 
 @pytest.mark.operation

@@ -38,12 +38,12 @@ def test_a_run_shows_no_password():
 def test_a_secured_cluster_is_not_opened_in_passing():
     run = CLUSTER.play("site.yml", variables={"aurora_cluster_security": "none", "aurora_scheduler_tls_port": 0})
     assert run.status != 0
-    assert "how the cluster is secured" in run.words, run.said
+    assert "would change the security configuration" in run.words, run.said
     assert run.changes == {}
 
 
 def test_another_set_of_passwords_is_refused(tmp_path):
     run = CLUSTER.play("site.yml", variables={"aurora_cluster_secrets_directory": str(tmp_path)})
     assert run.status != 0
-    assert f"{tmp_path} (aurora_cluster_secrets_directory) belong to another cluster" in run.words, run.said
+    assert f"{tmp_path} (aurora_cluster_secrets_directory) belong to a different cluster" in run.words, run.said
     assert (HERE / ".secrets/operator").read_text().strip() == SECRETS["operator"]

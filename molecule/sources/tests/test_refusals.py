@@ -51,26 +51,26 @@ def reason(run: Run, failed: str, remedy: str) -> str:
 
 
 def test_a_wrong_checksum_of_a_file_stops_the_role_too(wrong):
-    said = reason(wrong, "north: mesos_master could not install mesos 9.9", "Set mesos_master_package_source")
+    said = reason(wrong, "north: mesos_master: failed to install mesos 9.9", "Set mesos_master_package_source")
     right = MADE["mesosphere"]["checksum"].removeprefix("sha256:")
-    assert f"The checksum of {SOURCES / MESOS} is {right}, not {WRONG}" in said
+    assert f"Checksum mismatch for {SOURCES / MESOS} (expected {WRONG}, got {right})" in said
     assert wrong.changed["north"] == 0
 
 
 def test_a_wrong_checksum_of_a_download_stops_the_role(wrong):
-    said = reason(wrong, "west: mesos_slave could not install mesos 9.9", "Set mesos_slave_package_source")
+    said = reason(wrong, "west: mesos_slave: failed to install mesos 9.9", "Set mesos_slave_package_source")
     assert f"did not match {WRONG.removeprefix('sha256:')}" in said
 
 
 def test_a_wrong_checksum_of_a_tarball_stops_the_role(wrong):
     url = f"{URL}/{MADE['scheduler_archive']['file']}"
-    said = reason(wrong, f"south: aurora_scheduler could not unpack {url}", "Set aurora_scheduler_archive_url")
+    said = reason(wrong, f"south: aurora_scheduler: failed to unpack {url}", "Check that aurora_scheduler_archive_url")
     assert f"did not match {WRONG.removeprefix('sha256:')}" in said
     assert wrong.changed["south"] == 0
 
 
 def test_a_package_that_needs_python2_is_named_with_what_it_needs(wrong):
-    assert "east: mesos_slave_executor could not install aurora-executor 0.22.0" in wrong.words
+    assert "east: mesos_slave_executor: failed to install aurora-executor 0.22.0" in wrong.words
     assert "(mesos_slave_executor_package_name" in wrong.words
     assert "Depends: python2.7" in wrong.words
     assert package("east", "aurora-executor") == MADE["executor"]["version"]
@@ -94,9 +94,9 @@ def persons_settings():
 
 def test_a_persons_wrapper_settings_are_refused_by_name_and_can_be_ignored(persons_settings):
     said = refused("install.yml", "north") + refused("install.yml", "west")
-    assert "/etc/mesos-master/offer_timeout: move its content to mesos_master_options" in said
-    assert "/etc/mesos/zk: set mesos_master_zk to its content" in said
-    assert "/etc/mesos-slave/work_dir: set mesos_slave_work_dir to its content" in said
+    assert "/etc/mesos-master/offer_timeout: add it to mesos_master_options" in said
+    assert "/etc/mesos/zk: set mesos_master_zk to the value in this file" in said
+    assert "/etc/mesos-slave/work_dir: set mesos_slave_work_dir to the value in this file" in said
     for kept in ("/etc/mesos-master/work_dir:", "/etc/mesos-master/quorum:", "set mesos_slave_master"):
         assert kept not in said
     ignore = {"mesos_master_wrapper_settings": "ignore", "mesos_slave_wrapper_settings": "ignore"}
@@ -106,12 +106,12 @@ def test_a_persons_wrapper_settings_are_refused_by_name_and_can_be_ignored(perso
 
 def test_a_java_that_is_not_there_is_refused():
     said = refused("aurora_scheduler.yml", "south", aurora_scheduler_java_home="/opt/nowhere")
-    assert "south: aurora_scheduler_java_home is /opt/nowhere, which has no bin/java" in said
+    assert "south: bin/java not found in aurora_scheduler_java_home (/opt/nowhere)" in said
 
 
 def test_a_wish_for_cgroups_where_there_are_none_is_refused():
     said = refused("preflight.yml", "west", mesos_slave_launcher="linux")
-    assert "west: mesos_slave_launcher is linux" in said
+    assert "west: mesos_slave_launcher is set to linux" in said
     assert "cpu, cpuacct, freezer, memory" in said
 
 
@@ -126,7 +126,7 @@ def test_a_wish_for_cgroups_where_there_are_none_stops_the_role_too():
     )
     assert run.status != 0
     assert run.changes == {}
-    assert "west: mesos_slave_launcher is linux" in run.words
+    assert "west: mesos_slave_launcher (linux)" in run.words
     assert "no writable v1 hierarchy for cpu, cpuacct, freezer, memory" in run.words
 
 
@@ -139,6 +139,7 @@ def test_a_machine_on_which_clusterd_cannot_start_is_refused_before_any_change(t
     run = FOUR.play("playbooks/preflight.yml", "-l", "west", "-i", wanted(tmp_path, west=clusterd))
     assert (run.status != 0, run.changes) == (True, {}), run.said
     assert (
-        "west: has cgroup version 2 at /sys/fs/cgroup/unified beside version 1, and the agent of clusterd" in run.words
+        "west: cgroup v2 is mounted at /sys/fs/cgroup/unified alongside cgroup v1, which prevents the clusterd agent"
+        in run.words
     )
     assert "set aurora_cluster_mesos_distribution to apache for this machine" in run.words
