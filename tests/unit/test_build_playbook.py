@@ -59,14 +59,14 @@ def test_what_is_built_is_kept_for_the_roles(build):
     ("command", "said"),
     [
         ("echo no such task; exit 3", "`echo no such task; exit 3` (build_command) failed in"),
-        ("true", "build_archives.aurora-scheduler is dist/aurora-*.tar, which matches nothing"),
+        ("true", "build_archives.aurora-scheduler (dist/aurora-*.tar) matches no files"),
         (
             f"{PACK.format(program='aurora-scheduler', version=1)} && cp dist/aurora-1.tar dist/aurora-2.tar",
-            "which matches aurora-1.tar and aurora-2.tar: remove the old one",
+            "(dist/aurora-*.tar) matches aurora-1.tar and aurora-2.tar: remove old archives",
         ),
         (
             PACK.format(program="scheduler", version=1),
-            "which has no bin/aurora-scheduler below its topmost directory: pack it again with all files",
+            "which is missing bin/aurora-scheduler under its top-level directory: rebuild the archive with all required files",
         ),
     ],
 )
@@ -87,7 +87,7 @@ def test_the_machine_that_builds_is_read_from_the_inventory(build):
     """Ansible has no machine's variables yet when it chooses the first play's machines, and built here without a word."""
     run = build("true", "--check", build_machine="a1")
     assert run.returncode == 2
-    assert "build_machine is a1, which is not in the inventory" in " ".join(run.stdout.split())
+    assert "build_machine (a1) is not in the inventory" in " ".join(run.stdout.split())
     groups = {"hosts": {"a1": {"ansible_connection": "local"}}}
     run = build("touch built", "--check", build_machine="a1", inventory=groups)
     assert "a1: would run `touch built`" in run.stdout, run.stdout
@@ -104,6 +104,5 @@ def test_an_archive_may_be_named_by_its_whole_path(build, tmp_path):
 def test_a_command_without_quotes(build):
     run = build(True)
     assert run.returncode == 2
-    assert 'build_command is true, which Ansible reads as a boolean: put it in quotes, as "true"' in " ".join(
-        run.stdout.split()
-    )
+    said = 'build_command must be a string, but Ansible parsed it as a boolean (true). Put it in quotes, for example "true"'
+    assert said in " ".join(run.stdout.split())

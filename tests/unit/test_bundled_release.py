@@ -31,5 +31,5 @@ def test_a_release_that_cannot_be_downloaded_ends_the_bundle(tmp_path):
         text=True,
     )
     assert done.returncode != 0
-    assert "There is no package of Aurora's scheduler 0.25.0." in done.stdout + done.stderr
+    assert "Cannot get the package for Aurora scheduler 0.25.0." in done.stdout + done.stderr
     assert not (tmp_path / "packages/python").exists()

@@ -41,7 +41,7 @@ def test_nothing_is_said_of_what_arrives_whole(argument):
         ("zookeeper_java_options=-Xms1g -Dx=y -Xmx1g", """-e '{"zookeeper_java_options": "-Xms1g -Dx=y -Xmx1g"}'."""),
         ("backup_keep=3 machines='a,' b", """-e '{"backup_keep": "3", "machines": "a, b"}'."""),
         ("my_password=zwei Wörter", """-e '{"my_password": "…"}'."""),
-        ("reset_data", "reset_data has no value. Write -e reset_data=VALUE."),
+        ("reset_data", "reset_data has no value. Use -e reset_data=VALUE."),
     ],
 )
 def test_the_form_that_works_is_told(argument, form):
@@ -71,7 +71,7 @@ def test_a_run_is_refused_before_it_begins(tmp_path, playbook):
     )
     assert done.returncode != 0
     assert (
-        """Nothing has been changed. Ansible ends a value at its first space. Write -e '{"machines": "a, b"}'."""
+        """Nothing has been changed. Ansible truncates a key=value argument at the first space. Use -e '{"machines": "a, b"}'."""
         in done.stderr
     )
     assert "TASK" not in done.stdout

@@ -70,7 +70,7 @@ def test_hosts_files(tmp_path):
     file.write_text("127.0.1.1 a\n192.0.2.99 a\n")
     said = play("hosts.yml", file=str(file))
     for value, new in _renamed.RENAMED["value"].items():
-        assert f"the value {value} is now called {new}" in said
+        assert f"the value {value} has been renamed to {new}" in said
     assert file.read_text().startswith("127.0.1.1 a\n")
 
 
@@ -87,7 +87,7 @@ def test_roles_take_each_former_value():
 @pytest.mark.ansible
 def test_entry_points(tmp_path):
     said = play("entry_points.yml", zookeeper_config_directory=str(tmp_path))
-    assert "the entry point probe is now called look" in said
+    assert "the entry point probe has been renamed to look" in said
 
 
 @pytest.mark.ansible
@@ -103,8 +103,8 @@ def test_parts_of_playbooks():
     command = ["ansible-playbook", "-i", "localhost,", "--limit=localhost", ROOT / "tests/released/0.2.0/parts.yml"]
     done = run_ansible(command, cwd=ROOT)
     said = " ".join((done.stdout + done.stderr).split())
-    assert "the playbook unlimited is now called _unlimited" in said
-    assert "All of it is counted. Run it without --limit." in said
+    assert "the playbook unlimited has been renamed to _unlimited" in said
+    assert "All of it is counted. Run the playbook without --limit." in said
 
 
 def test_machines_are_grouped_by_what_they_were_seen_to_be():

@@ -54,7 +54,7 @@ def test_jobs_of_a_backup_come_once(tmp_path, aurora):
     assert "new: www-data/prod/web (2 tasks)" in said
     status, said = play(tmp_path, "-e", "import_from=backup")
     assert (status, len(aurora.changes)) == (0, 2), said
-    assert "exists already, and is not changed: www-data/prod/web" in said
+    assert "already exists (unchanged): www-data/prod/web" in said
     assert "changed=0" in said
 
 
@@ -71,9 +71,9 @@ def test_a_part_comes_only_where_that_is_meant(tmp_path, aurora):
 @pytest.mark.parametrize(
     ("arguments", "refusal"),
     [
-        ([], "import_from is not set. Name a backup"),
-        (["-e", "import_from=."], "To use a backup that aurora.cluster.backup wrote, run aurora.cluster.restore."),
-        (["-e", "import_from=inventory.json"], "is incomplete, or is not a backup of an Aurora scheduler"),
+        ([], "import_from is not set. Specify a file from an Aurora scheduler"),
+        (["-e", "import_from=."], "To use a backup made by aurora.cluster.backup, run aurora.cluster.restore."),
+        (["-e", "import_from=inventory.json"], "is truncated or is not an Aurora scheduler backup"),
     ],
 )
 def test_what_is_no_backup_is_refused(tmp_path, aurora, arguments, refusal):

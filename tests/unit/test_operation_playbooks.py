@@ -40,40 +40,49 @@ def play(
 @pytest.mark.parametrize(
     ("arguments", "refusal"),
     [
-        (DRILL, "This drill makes the cluster fail on purpose: scheduler."),
-        ([*DRILL, *CONFIRMED], "here is the computer that runs this playbook. A drill is for machines that may fail."),
+        (DRILL, "This drill deliberately injects failures into the cluster: scheduler."),
+        ([*DRILL, *CONFIRMED], "here is the controller. Run drills only on remote machines that can safely fail."),
         (
             [*DRILL, "-e", '{"aurora_cluster_name": 7}', "-e", "aurora_cluster_confirm=7"],
-            "here is the computer that runs this playbook.",
+            "here is the controller.",
         ),
-        (["reset"], "ZooKeeper, Mesos and Aurora would be removed from here, and all tasks would end."),
-        (["restore"], "restore_from is not set. Name a directory"),
+        (["reset"], "ZooKeeper, Mesos and Aurora would be removed from here, and all tasks would be killed."),
+        (["restore"], "restore_from is not set. Specify a directory"),
         (
             ["restore", "-e", "restore_from=/nowhere"],
-            "restore_from is /nowhere, which is not a readable backup. Name a directory",
+            "restore_from (/nowhere) is not a readable backup. Specify a directory",
         ),
         (
             ["drill", "-e", "drill_failures=agent,disc"],
-            "drill_failures names disc. Set it to one or more of zookeeper-leader,",
+            "drill_failures has invalid entries (disc). Set it to one or more of zookeeper-leader,",
         ),
         (
             ["restart", "-e", '{"restart_components": []}'],
-            "restart_components names nothing. Set it to one or more of zookeeper,",
+            "restart_components is empty. Set it to one or more of zookeeper,",
         ),
-        (["restart", "-e", "restart_components=mesos_master,mesos"], "restart_components names mesos. Set it to"),
+        (
+            ["restart", "-e", "restart_components=mesos_master,mesos"],
+            "restart_components has invalid entries (mesos). Set it to",
+        ),
         (
             ["backup_schedule", "-e", "backup_schedule=nightly"],
-            "backup_schedule is nightly. Set it to never, or to a time",
+            "backup_schedule (nightly) is invalid. Set it to never or to a systemd.time(7) calendar expression",
         ),
-        (["backup_schedule"], "backup_schedule is not set. Set it to never, or to a time"),
-        (["backup_schedule", "-e", "backup_schedule=2026-12-20"], "backup_schedule is 2026-12-20, a time in the past"),
+        (
+            ["backup_schedule"],
+            "backup_schedule is not set. Set it to never or to a systemd.time(7) calendar expression",
+        ),
+        (["backup_schedule", "-e", "backup_schedule=2026-12-20"], "backup_schedule (2026-12-20) is in the past"),
         (
             ["restore", "-e", '{"restore_from": "backups/x "}'],
-            'restore_from is "backups/x ", which is not a readable backup',
+            'restore_from ("backups/x ") is not a readable backup',
         ),
-        (["backup_schedule", "-e", "backup_schedule=daily", "-e", "backup_keep=0"], "backup_keep is 0. Set it to"),
-        (["backup", *AWAY], "There is no backup, because none of here answers."),
-        (["reset", "--limit", "here", *CONFIRMED], "Run it without --limit."),
+        (
+            ["backup_schedule", "-e", "backup_schedule=daily", "-e", "backup_keep=0"],
+            "Invalid backup_keep (0). Set it to",
+        ),
+        (["backup", *AWAY], "No backup was made because all machines are unreachable (here)."),
+        (["reset", "--limit", "here", *CONFIRMED], "Run the playbook without --limit."),
     ],
     ids=lambda value: " ".join(value) if isinstance(value, list) else "",
 )
@@ -142,7 +151,7 @@ def test_nothing_is_done_to_nobody(tmp_path, name):
         env={**os.environ, "ANSIBLE_NOCOLOR": "1", "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg")},
     )
     said = " ".join(result.stdout.split())
-    assert (result.returncode, "The group aurora_cluster has no host." in said) == (2, True), said
+    assert (result.returncode, "The aurora_cluster group has no hosts." in said) == (2, True), said
 
 
 @pytest.mark.ansible
@@ -150,7 +159,7 @@ def test_nothing_is_done_to_nobody(tmp_path, name):
 def test_what_concerns_the_whole_cluster_refuses_a_part_of_it_first(tmp_path, name):
     result = play(tmp_path, name, "--limit", "here")
     said = " ".join(result.stdout.split())
-    assert (result.returncode, "Nothing has been changed." in said, "Run it without --limit." in said) == (
+    assert (result.returncode, "Nothing has been changed." in said, "Run the playbook without --limit." in said) == (
         2,
         True,
         True,
@@ -191,8 +200,11 @@ def test_without_systemd_a_timer_is_refused_with_the_command_for_another_one(tmp
     systemd.write_text("#!/bin/sh\necho offline\nexit 1\n")
     result = play(tmp_path, "backup_schedule", "-e", "backup_schedule=daily", "-e", "ansible_become=false", "--check")
     said = " ".join(result.stdout.split())
-    assert (result.returncode, "Nothing has been changed. A timer needs systemd" in said) == (2, True), said
-    assert "Have cron, or another scheduler, run this command in" in said
+    assert (
+        result.returncode,
+        "Nothing has been changed. Cannot create a timer because systemd is not running" in said,
+    ) == (2, True), said
+    assert "Use cron or a similar tool to run this command in" in said
     assert "ansible-playbook --inventory=" in said
     assert "aurora.cluster.backup" in said
 
@@ -266,7 +278,7 @@ def test_tables_can_be_read_in_each_form_of_output(tmp_path, monkeypatch, form):
 @pytest.mark.parametrize(
     ("playbook", "title", "variable"),
     [
-        ("_save", "Create the backup's directory", "__part"),
+        ("_save", "Create the backup directory", "__part"),
         ("collect", "Create a directory for the machines' reports", "__aurora_cluster_report"),
     ],
 )
@@ -334,7 +346,7 @@ def test_agents_of_other_peoples_masters_are_not_drained(tmp_path, name):
     said = " ".join(result.stdout.split())
     assert (
         result.returncode,
-        "The group mesos_master has no host, and only Mesos masters can drain agents." in said,
+        "The mesos_master group has no hosts, but draining agents requires a Mesos master." in said,
     ) == (
         2,
         True,

@@ -18,9 +18,9 @@ PROVIDERS = sorted(path.name.removeprefix("instances_") for path in (ROOT / "rol
 @pytest.mark.parametrize(
     ("playbook", "provider", "shown"),
     [
-        ("playbooks/provision.yml", None, "not set"),
-        ("playbooks/destroy.yml", "", "not set"),
-        ("aurora.cluster.provision", "aws", "aws"),
+        ("playbooks/provision.yml", None, "is not set"),
+        ("playbooks/destroy.yml", "", "is not set"),
+        ("aurora.cluster.provision", "aws", "(aws) is invalid"),
     ],
 )
 def test_no_provider(tmp_path, playbook, provider, shown):
@@ -33,7 +33,7 @@ def test_no_provider(tmp_path, playbook, provider, shown):
     )
     said = " ".join(result.stdout.split())
     assert result.returncode == 2, said
-    assert f"aurora_cluster_provider is {shown}. To create machines, set it in the inventory" in said
+    assert f"aurora_cluster_provider {shown}. To create machines, set it in the inventory" in said
     assert f"one of {', '.join(PROVIDERS)}." in said
     assert "node1" not in said, "no machine was touched"
 
@@ -47,4 +47,4 @@ def test_a_part_of_the_machines_is_refused(tmp_path, playbook):
         cwd=ROOT,
         env={**os.environ, "ANSIBLE_NOCOLOR": "1"},
     )
-    assert (result.returncode, "Run it without --limit." in result.stdout) == (2, True), result.stdout
+    assert (result.returncode, "Run the playbook without --limit." in result.stdout) == (2, True), result.stdout

@@ -67,14 +67,14 @@ def plan(directory: Path, port: int, config: dict, *arguments: str) -> subproces
 def test_the_newest_jobs_are_kept_until_all_are_there_again(tmp_path, port):
     result = plan(tmp_path, port, {})
     assert result.returncode == 0, result.stdout + result.stderr
-    assert "www-data/prod/web  move   1 task starts again" in result.stdout
+    assert "www-data/prod/web  move   1 task will be restarted" in result.stdout
     assert (tmp_path / "saved/embedded").read_text() == (tmp_path / NAMES[1]).read_text()
 
 
 def test_a_job_that_the_new_scheduler_refuses_ends_the_run(tmp_path, port):
     result = plan(tmp_path, port, {"slaPolicy": {"countSlaPolicy": {"count": 1}}})
     assert result.returncode != 0
-    assert "www-data/prod/web  refused  it has an SLA policy" in result.stdout
+    assert "www-data/prod/web  refused  its SLA policy requires" in result.stdout
     assert "Nothing has been changed." in result.stdout
     assert "add -e replace_partly=true" in result.stdout
     assert not (tmp_path / "saved").exists()
@@ -82,5 +82,5 @@ def test_a_job_that_the_new_scheduler_refuses_ends_the_run(tmp_path, port):
 
 def test_check_mode_shows_the_plan_and_keeps_nothing(tmp_path, port):
     result = plan(tmp_path, port, {}, "--check")
-    assert "www-data/prod/web  move   1 task starts again" in result.stdout, result.stdout + result.stderr
+    assert "www-data/prod/web  move   1 task will be restarted" in result.stdout, result.stdout + result.stderr
     assert not (tmp_path / "saved").exists()

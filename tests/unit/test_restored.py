@@ -78,7 +78,7 @@ def test_a_restore_ends_with_what_there_is(tmp_path, ports):
         text=True,
     )
     said = " ".join(result.stdout.split())
-    assert "RESTORED: the backup of noon. The cluster has 53 znodes and 4 jobs (www-data: 4)." in said, said
+    assert "RESTORED: the backup from noon. The cluster has 53 znodes and 4 jobs (www-data: 4)." in said, said
 
 
 @pytest.mark.parametrize(("waiting", "status"), [(["web 0 (PENDING)", "web 1 (PENDING)"], 2), (["web 0 (PENDING)"], 0)])

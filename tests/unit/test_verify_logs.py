@@ -35,7 +35,7 @@ def test_the_reason_stands_below_the_problem(tmp_path):
         cwd=ROOT,
         env={**os.environ, "ANSIBLE_NOCOLOR": "1", "PATH": f"{tmp_path}:{os.environ['PATH']}"},
     )
-    said = done.stdout[done.stdout.index("the cluster is unhealthy") :]
+    said = done.stdout[done.stdout.index("The cluster is still unhealthy after") :]
     assert "- zookeeper on zk1.invalid: " in said
     assert "zookeeper.service: ActiveState=activating" in said
     assert "java.io.EOFException: log.ffff" in said
