@@ -2,15 +2,18 @@
 """Runs Ansible's commands from a process that has imported Ansible already: a start takes 0.15 s of processor time instead of 0.85 s.
 
 Tests import `run_ansible`. As a program, this file is that process. It reads a line for each run, and forks.
+The runs share packed modules and compiled templates (ansible_cache.py).
 """
 
 from __future__ import annotations
 
 import atexit
+import ctypes
 import functools
 import importlib
 import json
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -19,6 +22,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 ROOT = Path(__file__).parents[1]
+CLONE_NEWNS = 0x20000
 
 
 @functools.cache
@@ -37,9 +41,16 @@ def _server(_pid: int) -> subprocess.Popen:
 
 
 def run_ansible(
-    command: Sequence[str | Path], cwd: Path | str = ".", env: Mapping[str, str] | None = None, umask: int = -1
+    command: Sequence[str | Path],
+    cwd: Path | str = ".",
+    env: Mapping[str, str] | None = None,
+    umask: int = -1,
+    etc_hosts: Path | None = None,
 ) -> subprocess.CompletedProcess:
-    """Run `ansible`, `ansible-inventory` or `ansible-playbook`, and return its exit status and its output as text."""
+    """Run `ansible`, `ansible-inventory` or `ansible-playbook`, and return its exit status and its output as text.
+
+    etc_hosts: a file that the run sees as /etc/hosts.
+    """
     sys.audit("subprocess.Popen", str(command[0]), command, cwd, env)  # as a start without this process does
     server = _server(os.getpid())
     with tempfile.TemporaryDirectory() as directory:
@@ -48,6 +59,7 @@ def run_ansible(
             "cwd": os.path.abspath(cwd),
             "env": dict(os.environ if env is None else env),
             "umask": umask,
+            "etc_hosts": str(etc_hosts or ""),
             "output": directory,
         }
         server.stdin.write(json.dumps(wanted) + "\n")
@@ -68,23 +80,29 @@ def _become(wanted: dict) -> None:
     os.environ.update(wanted["env"])
     if wanted["umask"] >= 0:
         os.umask(wanted["umask"])
+    if wanted["etc_hosts"]:
+        if ctypes.CDLL(None, use_errno=True).unshare(CLONE_NEWNS):
+            raise OSError(ctypes.get_errno(), "cannot create a mount namespace")
+        subprocess.run(["mount", "--make-rprivate", "/"], check=True)
+        subprocess.run(["mount", "--bind", wanted["etc_hosts"], "/etc/hosts"], check=True)
 
 
-def _run(command: list[str]) -> None:
+def _run(command: list[str], cache: Path) -> None:
     """Run a command to its end, which is an exit of this process."""
     from ansible import constants
     from ansible.cli.adhoc import AdHocCLI
     from ansible.cli.inventory import InventoryCLI
     from ansible.cli.playbook import PlaybookCLI
+    from ansible.release import __version__
 
     programs = {"ansible": AdHocCLI, "ansible-inventory": InventoryCLI, "ansible-playbook": PlaybookCLI}
 
     warnings.filterwarnings("ignore", message="AnsibleCollectionFinder has already been configured")
     importlib.reload(constants)  # from the run's ansible.cfg and environment
-    if place := os.environ.get("RUN_ANSIBLE_KEEPS"):
-        from layouts.kept import keep
+    if __version__.startswith("2.19."):  # the cache relies on private parts of this version
+        from ansible_cache import keep
 
-        keep(Path(place))
+        keep(cache)
     sys.argv = command
     programs[Path(command[0]).name].cli_executor(command)
 
@@ -107,14 +125,16 @@ def _preload() -> None:
 def _serve() -> None:
     _preload()
     answers = os.fdopen(os.dup(1), "w", encoding="utf-8")
+    cache = Path(tempfile.mkdtemp(prefix="run-ansible-"))
     for line in iter(sys.stdin.readline, ""):
         wanted = json.loads(line)
         if not (child := os.fork()):
             answers.close()
             _become(wanted)
-            _run(wanted["command"])
+            _run(wanted["command"], cache)
             return
         print(os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]), file=answers, flush=True)
+    shutil.rmtree(cache)
 
 
 if __name__ == "__main__":

@@ -88,7 +88,7 @@ class Machines:
             env={
                 **os.environ, "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"), "ANSIBLE_SSH_EXECUTABLE": str(self.directory / "stand_in.py"),
                 "ANSIBLE_SSH_TRANSFER_METHOD": "piped", "MACHINES": str(self.directory / "machines"), "HOME": str(self.directory / "home"),
-                "ANSIBLE_NOCOLOR": "1", "RUN_ANSIBLE_KEEPS": str(self.directory / "kept"),
+                "ANSIBLE_NOCOLOR": "1",
                 "ANSIBLE_STDOUT_CALLBACK": "ansible.builtin.default",  # whose form does not change
                 **environment,
             },

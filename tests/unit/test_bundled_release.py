@@ -5,10 +5,10 @@ from __future__ import annotations
 
 import json
 import os
-import subprocess
 from pathlib import Path
 
 import pytest
+from run_ansible import run_ansible
 
 ROOT = Path(__file__).parents[2]
 
@@ -22,13 +22,10 @@ def test_a_release_that_cannot_be_downloaded_ends_the_bundle(tmp_path):
     }
     groups = {"aurora_scheduler": {"hosts": {"one": None}}}
     (tmp_path / "inventory.json").write_text(json.dumps({"aurora_cluster": {"vars": settings, "children": groups}}))
-    done = subprocess.run(
+    done = run_ansible(
         ["ansible-playbook", "-i", "inventory.json", ROOT / "playbooks/bundle.yml"],
         cwd=tmp_path,
         env={**os.environ, "ANSIBLE_NOCOLOR": "1", "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg")},
-        check=False,
-        capture_output=True,
-        text=True,
     )
     assert done.returncode != 0
     assert "Cannot get the package for Aurora scheduler 0.25.0." in done.stdout + done.stderr

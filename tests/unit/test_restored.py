@@ -7,13 +7,13 @@ import http.server
 import json
 import os
 import socketserver
-import subprocess
 import sys
 import threading
 from pathlib import Path
 
 import pytest
 import yaml
+from run_ansible import run_ansible
 
 pytestmark = pytest.mark.ansible
 
@@ -69,13 +69,10 @@ def test_a_restore_ends_with_what_there_is(tmp_path, ports):
     tasks = {"ansible.builtin.include_tasks": str(ROOT / "playbooks/tasks/restored.yml")}
     play = {"hosts": "aurora_cluster", "gather_facts": False, "tasks": [{**tasks, "vars": {"saved": {"made": "noon"}}}]}
     (tmp_path / "play.yml").write_text(json.dumps([play]))
-    result = subprocess.run(
+    result = run_ansible(
         ["ansible-playbook", "-i", tmp_path / "inventory.json", tmp_path / "play.yml"],
         cwd=ROOT,
         env={**os.environ, "ANSIBLE_NOCOLOR": "1"},
-        check=False,
-        capture_output=True,
-        text=True,
     )
     said = " ".join(result.stdout.split())
     assert "RESTORED: the backup from noon. The cluster has 53 znodes and 4 jobs (www-data: 4)." in said, said
@@ -89,8 +86,6 @@ def test_a_restore_after_which_no_task_runs_is_a_failure(tmp_path, waiting, stat
     play = {"hosts": "localhost", "gather_facts": False, "vars": given}
     play["tasks"] = [task for task in tasks if "ansible.builtin.fail" in task]
     (tmp_path / "play.yml").write_text(json.dumps([play]))
-    done = subprocess.run(
-        ["ansible-playbook", tmp_path / "play.yml"], cwd=ROOT, check=False, capture_output=True, text=True
-    )
+    done = run_ansible(["ansible-playbook", tmp_path / "play.yml"], cwd=ROOT)
     assert done.returncode == status, done.stdout
     assert ("after 660 s none of the cluster's 2 tasks is running" in " ".join(done.stdout.split())) is bool(status)

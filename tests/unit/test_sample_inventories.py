@@ -5,11 +5,11 @@ from __future__ import annotations
 
 import json
 import os
-import subprocess
 from pathlib import Path
 
 import pytest
 import yaml
+from run_ansible import run_ansible
 
 pytestmark = pytest.mark.ansible
 
@@ -19,14 +19,11 @@ ROOT = Path(__file__).parents[2]
 def say(inventory: str, asked: str, cluster: str, **variables: object) -> str:
     """Return what Ansible makes of an expression for a set of machines."""
     command = ["ansible", "localhost", "-i", f"inventory/{inventory}", "-m", "debug", "-a", f"msg='{asked}'"]
-    result = subprocess.run(
+    result = run_ansible(
         [*command, "-e", json.dumps(variables)],
         cwd=ROOT,
         # There is no cloud to ask for machines.
         env={**os.environ, "ANSIBLE_NOCOLOR": "1", "CLUSTER": cluster, "ANSIBLE_INVENTORY_UNPARSED_FAILED": "false"},
-        check=False,
-        capture_output=True,
-        text=True,
     )
     return result.stdout + result.stderr
 

@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 import yaml
+from run_ansible import run_ansible
 
 ROOT = Path(__file__).parents[3]
 BEFORE = b"127.0.0.1 localhost\n# caf\xe9\n"
@@ -37,16 +38,12 @@ def play(etc_hosts, tmp_path):
         everybody = {"ansible_python_interpreter": sys.executable, "hosts_block": "t", **variables}
         group = {"aurora_cluster": {"hosts": hosts}} if hosts is not None else {}
         inventory.write_text(yaml.safe_dump({"all": {"vars": everybody, "children": group}}))
-        mount = 'mount --bind "$1" /etc/hosts; shift; exec "$@"'
-        done = subprocess.run(
-            ["unshare", "-m", "sh", "-c", mount, "sh", str(etc_hosts), "ansible-playbook", "-i", str(inventory),
-             f"playbooks/{playbook}.yml", *arguments],
+        done = run_ansible(
+            ["ansible-playbook", "-i", inventory, f"playbooks/{playbook}.yml", *arguments],
             cwd=ROOT,
             env={**os.environ, "ANSIBLE_NOCOLOR": "1"},
-            check=False,
-            capture_output=True,
-            text=True,
-        )  # fmt: skip
+            etc_hosts=etc_hosts,
+        )
         said = " ".join((done.stdout + done.stderr).split())
         assert (done.returncode == 0) is succeeds, said
         counts = re.findall(r"^(\S+) +: ok=\d+ +changed=(\d+)", done.stdout, re.MULTILINE)

@@ -3,10 +3,10 @@
 
 from __future__ import annotations
 
-import subprocess
 import sys
 
 import pytest
+from run_ansible import run_ansible
 
 pytestmark = pytest.mark.ansible
 
@@ -33,11 +33,8 @@ def play(tmp_path):
 
     def run(bind):
         (tmp_path / "play.yml").write_text(PLAY % (sys.executable, client, bind))
-        done = subprocess.run(
+        done = run_ansible(
             ["ansible-playbook", "-i", "localhost,", "--check", tmp_path / "play.yml"],
-            capture_output=True,
-            text=True,
-            check=False,
         )
         calls = tmp_path / "aurora.calls"
         return " ".join((done.stdout + done.stderr).split()), calls.read_text() if calls.exists() else ""
