@@ -47,7 +47,7 @@ BETWEEN = {
     "bundle": Run(refuses="aurora_cluster_packages does not specify a directory"),
     "packages": Run("--check"),
     "drain": Run("-e machines=AGENT"),
-    "drill": Run(f"-e drill_failures=scheduler {CONFIRM}"),
+    "drill": Run(f"-e drill_failures=scheduler-leader {CONFIRM}"),
     "firewall": Run("-e firewall_enabled=true -e firewall_admin_cidrs=192.0.2.254/32"),
     "import_jobs": Run(refuses="import_from is not set"),
     "jobs": Run(refuses="jobs_from is not set"),

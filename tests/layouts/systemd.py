@@ -68,10 +68,23 @@ def stop(unit: str) -> int:
     pid = int(state(unit)["MainPID"])
     if pid and state(unit)["ActiveState"] == "active":
         os.kill(pid, signal.SIGTERM)
-        while Path("/proc", str(pid)).exists():
-            time.sleep(0.002)
+        wait_for_exit(pid)
     (RUNNING / unit).unlink(missing_ok=True)
     return 0
+
+
+def kill(unit: str, number: signal.Signals) -> None:
+    """Send a signal to the unit's daemon. A killed daemon starts again, as with Restart=always."""
+    pid = int(state(unit)["MainPID"])
+    os.kill(pid, number)
+    if number == signal.SIGKILL:
+        wait_for_exit(pid)
+        start(unit)
+
+
+def wait_for_exit(pid: int) -> None:
+    while Path("/proc", str(pid)).exists():
+        time.sleep(0.002)
 
 
 def enable(unit: str) -> int:
@@ -154,7 +167,7 @@ def control(_name: str, *words: str) -> int:
     if verb == "kill":
         [name] = [option[9:] for option in options if option.startswith("--signal=")]
         for unit in units:
-            os.kill(int(state(unit)["MainPID"]), signal.Signals[name])
+            kill(unit, signal.Signals[f"SIG{name.removeprefix('SIG')}"])
         return 0
     if verb not in VERBS:
         sys.stderr.write(
