@@ -213,7 +213,7 @@ def test_image_for_docker_itself_is_refused():
 
 def test_image_without_leave_is_refused(agent, execute):
     program = execute(PROCESS, container=image())
-    assert "images are disabled on this cluster. Set mesos_slave_images" in ended(agent, program, "TASK_FAILED")
+    assert "image support is disabled on this cluster. Set mesos_slave_images" in ended(agent, program, "TASK_FAILED")
 
 
 # --- bringing them ---------------------------------------------------------------------------------------------------

@@ -112,7 +112,10 @@ def test_task_of_the_embedded_scheduler_is_json():
         ({"processes": [{**ONE, "name": "../x"}]}, "invalid process name '../x'"),
         ({"processes": [{**ONE, "cmdline": "x" * 200000}]}, "200,000 bytes; Linux requires fewer than 131,072"),
         ({"processes": [{**ONE, "cmdline": "{{thermos.ports[x]}}"}]}, "no port named x was assigned"),
-        ({"processes": [ONE], "constraints": [{"order": ["one", "two"]}]}, "order refers to an unknown process: two"),
+        (
+            {"processes": [ONE], "constraints": [{"order": ["one", "two"]}]},
+            "an order constraint refers to an unknown process: two",
+        ),
         (
             {"processes": [ONE, {**ONE, "name": "f", "final": True}], "constraints": [{"order": ["one", "f"]}]},
             "an order constraint cannot mix final and non-final processes: one, f",
@@ -122,7 +125,7 @@ def test_task_of_the_embedded_scheduler_is_json():
                 "processes": [ONE, {**ONE, "name": "f"}],
                 "constraints": [{"order": ["one", "f"]}, {"order": ["f", "one"]}],
             },
-            "the order constraints form a cycle between these processes: f, one",
+            "the order constraints form a cycle among these processes: f, one",
         ),
         (
             {"processes": [{**ONE, "daemon": True}, {**ONE, "name": "f"}], "constraints": [{"order": ["one", "f"]}]},

@@ -114,7 +114,7 @@ def test_collection(config, path, monkeypatch):
         (job(task=TASK.replace("true", "{{nothing}}")), r"unbound variables: nothing \(use --bind"),
         (
             job(task=TASK.replace("resources", "constraints=order('a','b'), resources")),
-            "order refers to an unknown process: b",
+            "an order constraint refers to an unknown process: b",
         ),
         (job("name='shop '").replace("name='hello', ", ""), "jobs in this file: 'example/www-data/prod/shop '"),
         (job("instances=0"), "instances=0: a job must have at least one instance"),
@@ -328,7 +328,7 @@ def test_ports_are_those_that_the_scheduler_has_to_choose(config, job_file):
     )
     nested = job(task=TASK.replace("true", "serve {{thermos.ports[p{{mesos.instance}}]}} {{thermos.ports[http]}}"))
     assert ports(made := job_file(nested)) == ["http"]
-    said = "No port is reserved for thermos.ports[p{{mesos.instance}}]: its name depends on the instance"
+    said = "No port is reserved for thermos.ports[p{{mesos.instance}}] because the port name varies by instance"
     assert config.describe.notes(made["raw"]) == [said]
     assert ports(made := job_file(fixed)) == []
     assert config.describe.notes(made["raw"]) == [

@@ -179,7 +179,7 @@ def test_drain_spares_jobs_that_would_have_too_few_tasks(run, double, tmp_path):
 
     double.answers["getTasksWithoutConfigs"] = there
     code, out, err = run("host_drain", "--hosts=h0,h1", "--unsafe_hosts_file=left", "example")
-    assert (code, "not drained because some jobs would be left with too few tasks: h0" in err) == (4, True)
+    assert (code, "Some jobs would be left with too few tasks, so these hosts were not drained: h0" in err) == (4, True)
     assert (modes, (tmp_path / "left").read_text()) == ({"h0": "SCHEDULED", "h1": "DRAINED"}, "h0\n")
     assert out == f"h0\t{KEY}\t5.00\tFalse\tn/a\n"
     assert run("host_drain", "--hosts=h0", "--override_percentage=1", "example")[0] == 6

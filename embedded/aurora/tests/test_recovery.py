@@ -105,9 +105,9 @@ def test_restored_state_is_what_runs(cluster):
     ("text", "reason"),
     [
         ("", "Expecting value"),
-        ("[]", "not a backup of the embedded scheduler"),
+        ("[]", "not a backup created by the embedded scheduler"),
         ("[" * 100000, "maximum recursion depth exceeded"),
-        ("{}", "not a backup of the embedded scheduler"),
+        ("{}", "not a backup created by the embedded scheduler"),
         ('{"frameworkId": 1, "tasks": {}}', "Malformed frameworkId: expected str, got 1"),
         ('{"frameworkId": null, "tasks": {"a": {}}}', "tasks/a: Malformed status: expected str, got None"),
         ('{"frameworkId": null, "tasks": [1]}', "cannot use -backup="),

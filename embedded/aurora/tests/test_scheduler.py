@@ -456,7 +456,7 @@ def test_an_agent_starts_ten_tasks_at_a_time(aurora, scheduler):
     with scheduler.changing():
         scheduler.place(big)
     assert len(scheduler.tasks("ASSIGNED")) == 20
-    assert {*scheduler.reasons.values()} == {"Host is starting 10 other tasks"}
+    assert {*scheduler.reasons.values()} == {"Host is busy starting 10 other tasks"}
     with scheduler.changing():
         scheduler.place(big)
     assert len(scheduler.tasks("ASSIGNED")) == 20

@@ -184,7 +184,7 @@ class Carrier:
         limit = self.given["timeout"] + settings.get("minWaitInInstanceRunningMs", 0) / 1000
         moved = max(other["since"] for other in self.progress.values() if "since" in other)
         if time.time() - moved > limit:
-            self.mark(name, FAILED, f"no progress for {limit:.0f} s: {at['said']}. {self.reasons(name, tasks)}")
+            self.mark(name, FAILED, f"no progress for {limit:.0f} s ({at['said']}). {self.reasons(name, tasks)}")
 
     def reasons(self, name: str, tasks: dict[int, Plain]) -> str:
         """Return why tasks wait, as the scheduler says it, or else what became of them."""

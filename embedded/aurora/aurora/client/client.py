@@ -104,7 +104,7 @@ class Api:
             )
         elif known := homes(self.cluster, self.leader(), self.address):
             tell(
-                f"Scheduler {self.url} responded from {self.address}, but its address in clusters.json is {known}. It may "
+                f"Scheduler {self.url} responded from {self.address}, but its address in clusters.json is {known}. The scheduler may "
                 f"belong to a different cluster that is also named {self.cluster}. Check the local hosts file"
             )
 

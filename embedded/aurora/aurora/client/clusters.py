@@ -72,7 +72,7 @@ def find_scheduler(name: str) -> str:
         raise Exit(NETWORK, f"No scheduler found: ZooKeeper at {hosts} is not responding") from None
     if leader:
         return leader
-    text = f"No scheduler found: no leader is registered at {path} in ZooKeeper {hosts}, or the scheduler uses a different -serverset_path"
+    text = f"No scheduler found: no leader is registered at {path} in ZooKeeper ({hosts}). The scheduler may be using a different -serverset_path"
     raise ConnectionRefusedError(text) if waiting else Exit(NETWORK, text)
 
 

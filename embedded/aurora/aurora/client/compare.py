@@ -103,7 +103,7 @@ def job(key: str, wanted: Wanted, seen: Seen) -> Row:
     more, less = {*range(count)} - {*running}, {i for i in running if i >= count}
     if kind == "job":
         if outdated:
-            why = "running with different settings, and Aurora can only update services: wait for the job to finish, or kill it"
+            why = "already running with different settings, but only services can be updated. Wait for the job to finish, or kill it"
             return Row(key, kind, REFUSED, why, differences(outdated, wanted.config))
         return Row(key, kind, SAME)
     if not (outdated or more or less):

@@ -210,4 +210,4 @@ def check_processes(task: dict[str, Any]) -> None:
         for first, second in zip(line, line[1:], strict=False):
             before.add(second, first)
     if strangers := set(before.static_order()) - known:  # static_order raises CycleError
-        raise ConfigError(f"order refers to an unknown process: {', '.join(strangers)}")
+        raise ConfigError(f"an order constraint refers to an unknown process: {', '.join(strangers)}")

@@ -112,7 +112,7 @@ def settings(job: dict[str, Any], instances: list[int] | None = None) -> dict[st
     size, strategy, whole = given["batch_size"], given.get("update_strategy"), given["wait_for_batch_completion"]
     if strategy and (whole or size > 1):
         raise JobError(
-            "update_config: batch_size and wait_for_batch_completion cannot be combined with update_strategy: remove them"
+            "update_config: batch_size and wait_for_batch_completion cannot be combined with update_strategy. Remove both settings"
         )
     if strategy is None:
         strategy = {"batch_size": size, **({"autopause_after_batch": False} if whole else {})}
@@ -176,7 +176,9 @@ def notes(job: dict[str, Any]) -> list[str]:
     """What is taken, and will hardly do what its author expects."""
     fixed = [name for name, port in job.get("announce", {}).get("portmap", {}).items() if port.isdigit()]
     nested = {name for process in job["task"]["processes"] for name in PORT_BY_INSTANCE.findall(process["cmdline"])}
-    found = [f"No port is reserved for thermos.ports[{name}]: its name depends on the instance" for name in nested]
+    found = [
+        f"No port is reserved for thermos.ports[{name}] because the port name varies by instance" for name in nested
+    ]
     if fixed and "dedicated" not in job.get("constraints", {}):
         what = "uses a static port. Other jobs may take the port unless this job has a 'dedicated' constraint"
         found.append(f"portmap: {', '.join(fixed)} {what}")

@@ -73,14 +73,16 @@ def drain(api: Api, given: Options) -> None:
         empty(api, group)
         for host in group if script else ():
             if code := subprocess.call([script, host]):
-                raise Exit(FAILED, f"{script} {host} exited with code {code}; already DRAINED: {', '.join(group)}")
+                raise Exit(
+                    FAILED, f"{script} {host} exited with code {code}. Hosts already DRAINED: {', '.join(group)}"
+                )
     show(modes(api, "maintenanceStatus", hosts))
     if left and given.unsafe_hosts_file:
         Path(given.unsafe_hosts_file).write_text("\n".join([*left, ""]))
     if left:
         raise Exit(
             FAILED,
-            f"These hosts were not drained because some jobs would be left with too few tasks: {', '.join(left)}",
+            f"Some jobs would be left with too few tasks, so these hosts were not drained: {', '.join(left)}",
         )
 
 

@@ -23,7 +23,7 @@ def told(given: dict[str, Any] | None, way: str | None) -> dict[str, Any]:
         return made
     if way == NONE:
         raise JobError(
-            "container specifies an image, but images are disabled on this cluster: an operator can enable them with mesos_slave_images"
+            "container specifies an image, but image support is disabled on this cluster. An operator can enable it with mesos_slave_images"
         )
     if "appc" in image:
         raise JobError(

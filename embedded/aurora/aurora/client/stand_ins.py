@@ -210,7 +210,7 @@ def together(*values: Any) -> Any:
 def mapped(function: Any, *items: Any, **more: Any) -> Any:
     """map, where Python 2 went on to the end of the longest list."""
     if len({len(one) for one in items if isinstance(one, Sized)}) > 1:
-        text = "map() stops at the end of the longest list in Python 2 but the shortest in Python 3"
+        text = "map() stops at the end of the longest list in Python 2, but at the end of the shortest list in Python 3"
         raise Ambiguous(f"{text}: pass lists of the same length")
     made = map(together if function is None else function, *items, **more)
     return made if endless(items) else List(made)

@@ -21,7 +21,9 @@ def sandbox(cluster: str, task: Task, whole: bool) -> str:
     entry, name = entry_of(cluster), task["assignedTask"]["taskId"]
     root, run = entry.get("slave_root"), entry.get("slave_run_directory", "latest")
     if not root:
-        raise Exit(BAD_CONFIG, f"Cluster {cluster} has no slave_root in clusters.json: set it to the agents' work_dir")
+        raise Exit(
+            BAD_CONFIG, f"Cluster {cluster} has no slave_root in clusters.json. Set slave_root to the agents' work_dir"
+        )
     path = f"{root}/slaves/*/frameworks/*/executors/thermos-{name}/runs/{run}"
     return path if whole else f"{path}/sandbox"
 

@@ -65,7 +65,7 @@ def wanted(given: Assignment) -> Image:
     if agent.get("docker"):
         raise refused(
             f"{DOCKER} was submitted for the Docker containerizer, which is not supported. Enable mesos_slave_images "
-            "and submit the job with this cluster's client, which converts it to run without Docker."
+            "and submit the job with this cluster's client, which converts the job to run without Docker."
         )
     told = agent.get("mesos") or {}
     docker = text.get("docker") or (text if isinstance(text.get("image"), str) else None)
@@ -115,7 +115,7 @@ def enter(given: Assignment, run: str, settings: Settings, stopped: Callable[[],
         found = Store(chosen, Path(run), stopped).bring(image.name)
     else:
         raise refused(
-            f"the job requires the image {image.name}, but images are disabled on this cluster. Set mesos_slave_images, which passes "
+            f"the job requires the image {image.name}, but image support is disabled on this cluster. Set mesos_slave_images, which passes "
             "--images to the executor."
         )
     role, variables = settings.user_of(given.role), {**found.variables, **image.variables}

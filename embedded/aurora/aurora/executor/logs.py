@@ -131,7 +131,7 @@ def copy(pipe: BinaryIO, file: File, console: int | None) -> None:
                 try:
                     way(data)
                 except OSError as error:
-                    say(f"cannot write output for {file.path}: {error}; discarding further output")
+                    say(f"cannot write process output for {file.path} ({error}); discarding further output")
                     ways.remove(way)
             if not (data := os.read(pipe.fileno(), BLOCK)):
                 break

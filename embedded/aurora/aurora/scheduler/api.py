@@ -91,9 +91,7 @@ class Api(web.Handler):
     def user(self):
         """Who asks, of those whom the scheduler knows."""
         if not (user := self.program.realm.user(self.headers.get("Authorization"))):
-            text = (
-                "Not authenticated: add the credentials of a user from the scheduler's -shiro_ini_path file to ~/.netrc"
-            )
+            text = "Not authenticated: add credentials to ~/.netrc for a user defined in the scheduler's -shiro_ini_path file"
             raise web.Problem(401, text, **{"WWW-Authenticate": 'Basic realm="Apache Aurora Scheduler"'})
         return user
 

@@ -69,7 +69,7 @@ def describe(config: Fields, instances: int) -> Fields:
 
 def get_pending_reason(scheduler: Scheduler, query: Fields) -> Answer:
     if query.get("statuses"):
-        raise Refused("This query does not accept statuses: it only applies to PENDING tasks")
+        raise Refused("This query applies only to PENDING tasks and does not accept a status filter")
     waiting = [t["assignedTask"]["taskId"] for t in find(scheduler, {**query, "statuses": ["PENDING"]})]
     reasons = [{"taskId": name, "reason": scheduler.reasons.get(name, "")} for name in waiting]
     return {"getPendingReasonResult": {"reasons": reasons}}

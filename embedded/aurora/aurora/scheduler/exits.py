@@ -8,7 +8,7 @@ from typing import Any
 
 # What a shell ends with that cannot start the executor.
 REASONS = {
-    126: "The agent cannot execute it. Check that the file system containing the agent's work_dir is not mounted with noexec.",
+    126: "The agent cannot run the executor. Check that the file system containing the agent's work_dir is not mounted with noexec.",
     127: "A required program, such as python3, is missing on the agent.",
 }
 

@@ -48,7 +48,7 @@ class Offer:
         if self.mode in CLOSED:
             reasons.append("Host is in maintenance")
         if self.starting >= STARTING_AT_ONCE:
-            reasons.append(f"Host is starting {self.starting} other tasks")
+            reasons.append(f"Host is busy starting {self.starting} other tasks")
         left = {**self.left, "ports": len(self.ports)}
         needed = {**values, "ports": ports}
         return reasons + [f"Insufficient: {n}" for n, v in needed.items() if v > left.get(n, 0) + 1e-6]

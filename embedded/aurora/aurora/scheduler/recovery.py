@@ -23,7 +23,7 @@ def read(path):
     """A backup, each entry of it checked."""
     saved = json.loads(Path(path).read_text())
     if not isinstance(saved, dict) or not {"frameworkId", "tasks"} <= {*saved}:
-        raise Refused("not a backup of the embedded scheduler")
+        raise Refused("not a backup created by the embedded scheduler")
     check_shape(saved["frameworkId"] or "", str, "frameworkId")
     for table, check in store.TABLES.items():
         for name, value in saved.setdefault(table, {}).items():

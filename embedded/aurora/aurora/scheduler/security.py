@@ -55,7 +55,7 @@ def realm(options):
         raise FlagError("-http_authentication_mechanism=BASIC requires -shiro_ini_path=FILE to define the users")
     if path and not asked:
         log.warning(
-            "everyone has full access: -shiro_ini_path has no effect without -http_authentication_mechanism=BASIC"
+            "-shiro_ini_path has no effect without -http_authentication_mechanism=BASIC, so everyone has full access"
         )
     return Realm(path) if asked else None
 

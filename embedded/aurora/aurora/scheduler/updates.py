@@ -143,7 +143,7 @@ class Updates:
         update = self.known.get(path_of(key), {"status": "unknown"})
         if update["status"] not in CHANGES[verb]:
             raise Refused(
-                f"Cannot {verb.replace('rollback', 'roll back')} the update of {path_of(key)}: its status is {update['status']}"
+                f"Cannot {verb.replace('rollback', 'roll back')} the update of {path_of(key)}: the update status is {update['status']}"
             )
         self.to(update | ({"done": []} if verb == "rollback" else {}), CHANGES[verb][update["status"]], message)
 
