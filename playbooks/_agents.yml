@@ -12,7 +12,7 @@
       ansible.builtin.import_tasks: tasks/member.yml
       vars: &agent {component: mesos_slave}
 
-- name: Update a canary, then batches of Mesos agents
+- name: Update the Mesos agents (canary first, then in batches)
   hosts: "{{ hostvars | default({}) | aurora.cluster.plan_hosts('mesos_slave', 'roll') }}"
   gather_facts: false
   strategy: ansible.builtin.linear
@@ -29,7 +29,7 @@
         seconds: "{{ aurora_cluster_pause_between_members }}"
       when: aurora_cluster_pause_between_members | default(0) | int > 0 and not ansible_check_mode
 
-- name: Drain and re-register a canary, then batches of Mesos agents
+- name: Drain and re-register the Mesos agents (canary first, then in batches)
   hosts: "{{ hostvars | default({}) | aurora.cluster.plan_hosts('mesos_slave', 'renew') }}"
   gather_facts: false
   strategy: ansible.builtin.linear

@@ -3,7 +3,7 @@
 - name: Check the inventory and the machines
   ansible.builtin.import_playbook: preflight.yml
 
-- name: Gather facts and plan
+- name: Gather facts and plan the changes
   ansible.builtin.import_playbook: _look.yml
   vars:
     components: &component ["{{ component }}"]
@@ -11,10 +11,10 @@
 - name: Write the hosts files
   ansible.builtin.import_playbook: hosts.yml
 
-- name: Deploy the members
+- name: Deploy the ensemble members
   ansible.builtin.import_playbook: _ensemble.yml
 
-- name: Check the members
+- name: Check the ensemble members
   ansible.builtin.import_playbook: verify.yml
   vars:
     components: *component

@@ -29,7 +29,7 @@
         .get(inventory_hostname, []) }}"
       loop_control: {loop_var: __component}
 
-- name: Plan
+- name: Plan the changes
   hosts: aurora_cluster
   gather_facts: false
   strategy: ansible.builtin.linear
@@ -44,14 +44,14 @@
     # The strategy above lets the other machines go on when one fails.
     - name: Fail if a machine could not be inspected
       ansible.builtin.fail:
-        msg: "Could not inspect {{ __unseen | join(', ') }}; see the error above. Fix it and run the same command again."
+        msg: "Could not inspect {{ __unseen | join(', ') }}; see the error above. Fix the error and run the same command again."
       vars:
         __unseen: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) | sort }}"
       when: __unseen | length > 0
       run_once: true
 
     # With `restart`, each component has the reason "asked for".
-    - name: Plan
+    - name: Plan the changes
       ansible.builtin.set_fact:
         __aurora_cluster_plan: "{{ hostvars | aurora.cluster.cluster_plan(groups, ansible_play_hosts, __components,
           dict(__components | product(['requested'])) if restart | default(false) else {}, operation | default(''),
@@ -65,13 +65,13 @@
       when: __components | length > 0 and shown | default(true)
       run_once: true
 
-    - name: Record whether this run has to lock the cluster
+    - name: Determine whether this run needs the cluster lock
       ansible.builtin.set_fact:
         __aurora_cluster_locks: "{{ __changes or __refusals | length > 0 }}"
       run_once: true
 
 # A task that every machine skips takes as long as one that is done.
-- name: Lock the cluster and refuse changes that would lose state
+- name: Lock the cluster and refuse changes that would cause data loss
   hosts: "{{ hostvars | default({}) | aurora.cluster._lock_hosts(groups, '__aurora_cluster_locks') }}"
   gather_facts: false
   strategy: ansible.builtin.linear
@@ -84,7 +84,7 @@
       ansible.builtin.include_tasks: tasks/lock.yml
       when: __changes
 
-    - name: Refuse changes that would lose state
+    - name: Refuse changes that would cause data loss
       ansible.builtin.include_tasks: tasks/refuse.yml
       vars:
         refusals: "{{ __refusals }}"

@@ -3,7 +3,7 @@
 - name: Check that the inventory has machines
   ansible.builtin.import_playbook: _inventory.yml
 
-- name: Find security problems
+- name: Check for security issues
   hosts: aurora_cluster
   gather_facts: false
   strategy: ansible.builtin.linear

@@ -29,7 +29,7 @@
       ansible.builtin.fail:
         msg: >-
           Nothing has been changed. backup_schedule {{ '(' ~ backup_schedule ~ ') is invalid' if backup_schedule is defined else 'is not set' }}. Set it to
-          never or to a systemd.time(7) calendar expression, such as -e backup_schedule=daily or -e '{"backup_schedule": "*-*-* 03:00"}'.
+          "never" or to a systemd.time(7) calendar expression, such as -e backup_schedule=daily or -e '{"backup_schedule": "*-*-* 03:00"}'.
       when: __time.rc | default(0) != 0
 
     - name: Fail if the schedule is in the past

@@ -10,7 +10,7 @@
     - name: Check that the build machine is in the inventory
       ansible.builtin.fail:
         msg: >-
-          Nothing has been built. build_machine ({{ build_machine }}) is not in the inventory. Correct it, or unset it to build on the controller.
+          Nothing has been built. build_machine ({{ build_machine }}) is not in the inventory. Correct the variable, or unset it to build on the controller.
       when: build_machine | default('localhost') not in groups['all'] + ['localhost']
 
 # Only a second play can read the variable from the inventory, because Ansible has no machine's variables when it chooses those of the first.

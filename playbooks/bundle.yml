@@ -13,8 +13,8 @@
     - name: Check that the bundle directory is set
       ansible.builtin.fail:
         msg: >-
-          Nothing has been downloaded. aurora_cluster_packages does not specify a directory. In the inventory group "all", set it to {directory: …} with the
-          path on the controller where the packages should be stored.
+          Nothing has been downloaded. aurora_cluster_packages does not specify a directory. In the inventory group "all", set the variable to {directory: …},
+          giving the path on the controller where the packages should be stored.
       when: __directory | length == 0
 
 # After the first play, because hostvars is not defined before it.
@@ -41,7 +41,7 @@
       register: __wheels
       changed_when: "'Saved ' in __wheels.stdout"
 
-    - name: Download the machines' packages with their dependencies
+    - name: Download the packages for the machines, including dependencies
       aurora.cluster.deb_bundle:
         path: "{{ __directory }}"
         packages: "{{ hostvars | aurora.cluster.machine_packages(groups) }}"

@@ -17,13 +17,13 @@
       ansible.builtin.meta: end_host
       when: __aurora_cluster_daemons.unreachable | default(false)
 
-    - name: Choose the archive name
+    - name: Generate the archive name
       ansible.builtin.set_fact:
         __aurora_cluster_report: "{{ collect_directory | default('.') | expanduser | realpath
           }}/{{ groups | aurora.cluster.cluster_name(hostvars) }}-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}"
       run_once: true
 
-    - name: Pack the machine's report
+    - name: Archive the machine's report
       aurora.cluster.machine_report:
         since: "{{ collect_since | default('-1h') }}"
         until: "{{ collect_until | default('now') }}"
@@ -70,7 +70,7 @@
       run_once: true
       when: groups['zookeeper'] | default([]) | length > 0
 
-    - name: Pack the reports
+    - name: Combine the reports into one archive
       aurora.cluster.cluster_report:
         directory: "{{ __aurora_cluster_report }}"
         texts:

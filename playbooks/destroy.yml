@@ -2,9 +2,9 @@
 - name: Check that --limit is not used
   ansible.builtin.import_playbook: _unlimited.yml
   vars:
-    why: All machines in the inventory are removed together.
+    why: All machines in the inventory are destroyed together.
 
-- name: Remove the machines
+- name: Destroy the machines
   hosts: localhost
   connection: local
   gather_facts: false
@@ -14,7 +14,7 @@
     - name: Check that a provider is set
       ansible.builtin.import_tasks: tasks/provider.yml
 
-    - name: Remove the machines with the inventory's provider
+    - name: Destroy the machines using the configured provider
       ansible.builtin.include_role:
         name: aurora.cluster.instances_{{ aurora_cluster_provider }}
         tasks_from: absent

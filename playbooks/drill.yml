@@ -52,11 +52,11 @@
         ansible_become: false
       run_once: true
 
-    - name: Fail if a machine is the controller or does not use SSH
+    - name: Fail if a machine is the controller or is not managed over SSH
       ansible.builtin.fail:
         msg: >-
           Nothing has been changed. {{ inventory_hostname }} {{ 'is the controller' if __machine.stdout == __controller.stdout
-          else 'does not use an SSH connection' }}. Run drills only on remote machines that can safely fail.
+          else 'is not managed over SSH' }}. Run drills only on remote machines that are safe to disrupt.
       when: __machine.stdout == __controller.stdout or ansible_connection | default('ssh') not in ['ssh', 'ansible.builtin.ssh']
 
 - name: Query every machine

@@ -62,13 +62,13 @@
                 lines:
                   - "{{ __job }} is running on {{ __task.host }} and printed:"
                   - "{{ __printed.json.data.splitlines() | first }}"
-                  - "See it at {{ __page }}"
+                  - "View the job at {{ __page }}"
       rescue:
         - name: Report why Hello World failed
           ansible.builtin.fail:
             msg: >-
               {{ inventory_hostname }}: {{ __job }} printed no output.
-              {{ ('It is running on ' ~ __task.host ~ ', but its output could not be read: ' if __hello.tasks | default([]) | length > 0 else '')
+              {{ ('The job is running on ' ~ __task.host ~ ', but its output could not be read: ' if __hello.tasks | default([]) | length > 0 else '')
               ~ ansible_failed_result.msg | default('no output') }}.
-              A task that stays PENDING usually needs more CPU, memory or disk than any agent has available. See {{ __page }} for the scheduler's reasons, or
+              A task that stays PENDING usually needs more CPU, memory or disk than any agent has available. See {{ __page }} for the pending reason, or
               run `aurora job status {{ __job }}` on {{ inventory_hostname }} for the task's events. Then run this playbook again.

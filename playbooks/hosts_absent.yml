@@ -1,5 +1,5 @@
 ---
-- name: Remove the cluster's hosts entries from every machine
+- name: Remove the cluster's entries from every machine's hosts file
   ansible.builtin.import_playbook: hosts.yml
   vars:
     hosts_state: absent

@@ -43,7 +43,7 @@
     - name: Create the missing jobs
       run_once: true
       block:
-        - name: Create a directory for the backup
+        - name: Create a temporary directory for the backup
           ansible.builtin.tempfile:
             state: directory
             prefix: aurora-import-
@@ -123,7 +123,7 @@
             __left: "{{ __brought.refused | dict2items | rejectattr('key', 'in', __seen.refused) | items2dict | combine(__brought.late) }}"
           when: not ansible_check_mode and __left | length > 0
       always:
-        - name: Remove the backup from the machine
+        - name: Remove the temporary copy of the backup
           ansible.builtin.file:
             path: "{{ __place.path }}"
             state: absent

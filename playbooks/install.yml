@@ -5,7 +5,7 @@
 - name: Check the inventory and the machines
   ansible.builtin.import_playbook: preflight.yml
 
-- name: Gather facts about every machine and plan
+- name: Gather facts from all machines and plan the changes
   ansible.builtin.import_playbook: _look.yml
 
 - name: Install software

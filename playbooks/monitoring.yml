@@ -1,7 +1,7 @@
 ---
 # Prometheus for every daemon and machine of the cluster, with alerts and graphs: on the machine in the group cluster_monitoring, or else on the first
 # one in devtools. aurora.cluster.site keeps it up to date from then on.
-- name: Choose the monitoring machine
+- name: Select the monitoring machine
   hosts: "{{ 'localhost,all' | aurora.cluster._with_whole_values }}"
   gather_facts: false
   strategy: ansible.builtin.linear # another one does not add hosts
@@ -15,7 +15,7 @@
       when: __machines | length == 0
       run_once: true
 
-    - name: Use the first machine
+    - name: Default to the first devtools machine
       ansible.builtin.add_host:
         name: "{{ __machines[0] }}"
         groups: [cluster_monitoring]

@@ -1,9 +1,9 @@
 ---
 # Look at every machine at once, say what a run would do, and stop before the first change where it must not go on.
-- name: Preflight
+- name: Run the preflight checks
   ansible.builtin.import_playbook: preflight.yml
 
-- name: Plan
+- name: Plan the changes
   ansible.builtin.import_playbook: _look.yml
   vars:
     changes: false
@@ -14,7 +14,7 @@
   any_errors_fatal: true
   tags: [always]
   tasks:
-    - name: Fail if a run would change something
+    - name: Fail if there are pending changes
       ansible.builtin.fail:
         msg: aurora.cluster.site has pending changes; see the plan above. Failing because plan_detailed_exitcode is set.
       run_once: true

@@ -14,7 +14,7 @@
     - name: Check that a provider is set
       ansible.builtin.import_tasks: tasks/provider.yml
 
-    - name: Create the machines with the inventory's provider
+    - name: Create the machines using the configured provider
       ansible.builtin.include_role:
         name: aurora.cluster.instances_{{ aurora_cluster_provider }}
 

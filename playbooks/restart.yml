@@ -1,6 +1,6 @@
 ---
 # Restarts daemons as they are, one member after another as site does: all of them, or -e restart_components=mesos_master,aurora_scheduler.
-- name: Read the components to restart
+- name: Determine which components to restart
   hosts: "{{ 'localhost,all' | aurora.cluster._with_whole_values }}"
   gather_facts: false
   any_errors_fatal: true
@@ -14,7 +14,7 @@
 - name: Check the inventory and the machines
   ansible.builtin.import_playbook: preflight.yml
 
-- name: Gather facts and plan
+- name: Gather facts and plan the changes
   ansible.builtin.import_playbook: _look.yml
   vars:
     components: "{{ __aurora_cluster_chosen }}"

@@ -9,7 +9,7 @@
   vars:
     __name: "{{ groups | aurora.cluster.cluster_name(hostvars) }}"
   tasks:
-    - name: Show the table
+    - name: Show the status table
       aurora.cluster.show:
         lines: "{{ __aurora_cluster_status.text }}"
       run_once: true

@@ -10,14 +10,14 @@
 - name: Check the inventory and the machines
   ansible.builtin.import_playbook: preflight.yml
 
-- name: Gather facts about every machine
+- name: Gather facts from all machines
   ansible.builtin.import_playbook: _look.yml
   vars:
     changes: false
     planned: false
     shown: false
 
-- name: Plan
+- name: Plan the updates
   hosts: aurora_cluster
   gather_facts: false
   strategy: ansible.builtin.linear
@@ -29,7 +29,7 @@
     __versions: "{{ ansible_facts | aurora.cluster._package_versions }}"
     __proxy: "{{ aurora_cluster_proxy | default({}) }}"
   tasks:
-    - name: Read the machines to update
+    - name: Determine which machines to update
       ansible.builtin.import_tasks: tasks/choose.yml
       vars:
         choice: update_machines_only
@@ -55,7 +55,7 @@
       register: __aurora_cluster_state
       run_once: true
 
-    - name: Plan
+    - name: Plan the updates
       ansible.builtin.set_fact:
         __aurora_cluster_updates: "{{ __aurora_cluster_chosen | aurora.cluster._machine_plan(hostvars, groups, __aurora_cluster_state) }}"
       run_once: true
@@ -65,7 +65,7 @@
         lines: "{{ __aurora_cluster_updates.table }}"
       run_once: true
 
-    - name: Refuse updates that the cluster would not survive
+    - name: Refuse unsafe updates
       ansible.builtin.include_tasks: tasks/refuse.yml
       vars:
         refusals: "{{ __aurora_cluster_updates.refusals }}"
@@ -87,7 +87,7 @@
       run_once: true
       when: groups['aurora_scheduler'] | default([]) | length > 0 and groups['mesos_master'] | default([]) | length > 0
 
-- name: Update a canary, then batches of machines that host no ensemble members
+- name: Update the machines outside the ensembles (canary first, then in batches)
   hosts: "{{ hostvars | default({}) | aurora.cluster._machine_turns('agents') }}"
   gather_facts: false
   strategy: ansible.builtin.linear
@@ -100,10 +100,10 @@
       ansible.builtin.meta: end_play
       when: ansible_check_mode or (__aurora_cluster_deadline | length > 0 and now().isoformat() > __aurora_cluster_deadline)
 
-    - name: Update the machine, and report any failure
+    - name: Update the machine and report any failure
       ansible.builtin.include_tasks: tasks/update.yml
 
-- name: Update the other machines, one at a time
+- name: Update the machines that host ensemble members, one at a time
   hosts: "{{ hostvars | default({}) | aurora.cluster._machine_turns('members') }}"
   gather_facts: false
   strategy: ansible.builtin.linear

@@ -10,7 +10,7 @@
 - name: Check the inventory and the machines
   ansible.builtin.import_playbook: preflight.yml
 
-- name: Gather facts about every machine and plan
+- name: Gather facts from all machines and plan the changes
   ansible.builtin.import_playbook: _look.yml
 
 - name: Back up the cluster if anything will be installed
@@ -39,8 +39,8 @@
     - name: Report versions that the next run would revert
       ansible.builtin.debug:
         msg: >-
-          Also set {{ __given | join(', ') }} in the inventory, using the {{ 'value' if __given | length == 1 else 'values' }} from this command. Otherwise the
-          next aurora.cluster.site run will revert to the versions in the inventory.
+          Also set {{ __given | join(', ') }} in the inventory, using the {{ 'value' if __given | length == 1 else 'values' }} you passed on the command line.
+          Otherwise the next aurora.cluster.site run will revert to the versions in the inventory.
       vars:
         __given: "{{ '_(package_version|archive_url|archive_checksum|release)$' | aurora.cluster._given_for_this_run }}"
       when: __given | length > 0

@@ -1,6 +1,6 @@
 ---
 # One failure: `__failure`. Times are the controller's.
-- name: Record tasks, agents and leaders
+- name: Record the current tasks, agents and leaders
   aurora.cluster.cluster_state:
     members: "{{ __members }}"
     timeout: 60
@@ -17,17 +17,17 @@
   check_mode: false
   when: __failure == 'disk' and 'mesos_slave' in group_names
 
-- name: Choose the target machine
+- name: Select the target machine
   ansible.builtin.set_fact:
     __aurora_cluster_drill: "{{ __failure | aurora.cluster.drill(__before, groups, hostvars) }}"
   run_once: true
 
-- name: Report the failure and the machine
+- name: Show the failure scenario and its target machine
   ansible.builtin.debug:
     msg: "{{ __aurora_cluster_drill.title }}: {{ __aurora_cluster_drill.hosts | join(', ') or __aurora_cluster_drill.row | last }}"
   run_once: true
 
-- name: Record a skipped failure
+- name: Record that the scenario was skipped
   ansible.builtin.set_fact:
     __aurora_cluster_drills: "{{ __aurora_cluster_drills | default([]) + [__aurora_cluster_drill] }}"
   run_once: true
@@ -78,7 +78,7 @@
         __aurora_cluster_led: "{{ now().timestamp() - __aurora_cluster_began | float }}"
       run_once: true
 
-    - name: Wait until the failure is over
+    - name: Wait for the simulated outage to end
       ansible.builtin.pause:
         seconds: "{{ [__aurora_cluster_drill.lasts - __aurora_cluster_led | float, 0] | max | round(0, 'ceil') | int }}"
       when: __aurora_cluster_drill.lasts > __aurora_cluster_led | float

@@ -1,6 +1,6 @@
 ---
 # One member's turn, by the entry point `step` of its role, or main. After one that failed nobody has a turn any more.
-- name: Update the member, and report any failure
+- name: Update the member and report any failure
   block:
     - name: Update the member
       ansible.builtin.include_role:

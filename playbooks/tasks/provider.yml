@@ -10,8 +10,8 @@
   ansible.builtin.fail:
     msg: >-
       Nothing has been changed. aurora_cluster_provider
-      {{ '(' ~ aurora_cluster_provider ~ ') is invalid' if aurora_cluster_provider | default('', true) else 'is not set' }}. To create machines, set it in the
-      inventory group "all" to one of {{ __names | join(', ') }}. Existing machines do not need a provider: continue with aurora.cluster.site.
+      {{ '(' ~ aurora_cluster_provider ~ ') is invalid' if aurora_cluster_provider | default('', true) else 'is not set' }}. To create machines, set this
+      variable (in the inventory group "all") to one of {{ __names | join(', ') }}. Existing machines do not need a provider: continue with aurora.cluster.site.
   when: aurora_cluster_provider | default('') not in __names
   vars:
     __names: "{{ __providers.files | map(attribute='path') | map('basename') | map('regex_replace', '^instances_', '') | sort }}"

@@ -15,7 +15,7 @@
     __registered: "{{ __known.json.slaves | selectattr('active') | map(attribute='hostname') }}"
     __replaced: "{{ __known.json.recovered_slaves | default([]) | selectattr('hostname', 'in', __registered) }}"
   block:
-    - name: Read the agents
+    - name: Get the list of agents from the master
       aurora.cluster.cluster_request:
         host: "{{ inventory_hostname }}"
         port: "{{ __masters.members.mesos_master[inventory_hostname].port }}"

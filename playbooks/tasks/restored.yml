@@ -36,8 +36,8 @@
 - name: Fail if no tasks are running
   ansible.builtin.fail:
     msg: >-
-      The backup was restored, but after {{ __tasks.waited | int }} s none of the cluster's {{ __tasks.tasks }} tasks is running. See the report above for the
-      reasons. Check that the agents are registered and have free capacity (aurora.cluster.status). Aurora will start the tasks as soon as it can; you do not
+      The backup was restored, but after {{ __tasks.waited | int }} s none of the cluster's {{ __tasks.tasks }} tasks is running. See the report above for
+      details. Check that the agents are registered and have free capacity (aurora.cluster.status). Aurora will start the tasks as soon as it can; you do not
       need to run the restore again.
   run_once: true
   when: __tasks.tasks | default(0) > 0 and __tasks.waiting | length == __tasks.tasks

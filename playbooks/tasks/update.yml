@@ -1,6 +1,6 @@
 ---
 # The turn of one machine, or of a batch of agents, in update_machines.yml. After one that failed no machine has a turn any more.
-- name: Update the machine, and report any failure
+- name: Update the machine and report any failure
   vars:
     __rows: "{{ __aurora_cluster_updates.rows }}"
     __row: "{{ __rows[inventory_hostname] }}"
@@ -9,7 +9,7 @@
       versions: "{{ __versions }}"
       release: "{{ __release }}"
   block:
-    - name: Check that a majority of the other members is healthy
+    - name: Check that the other members can maintain quorum
       ansible.builtin.include_role:
         name: aurora.cluster._common
         tasks_from: quorum
@@ -25,7 +25,7 @@
       poll: 2
 
     # The agents of a batch together, so that none of their tasks moves to one that is drained next.
-    - name: Drain the agents whose machines will reboot
+    - name: Drain the agents on machines that will be rebooted
       ansible.builtin.include_role:
         name: aurora.cluster.mesos_slave
         tasks_from: drain
@@ -46,12 +46,12 @@
       poll: 2
       when: "'update' in __row.does"
 
-    - name: Check what the updates have replaced
+    - name: Check what needs restarting after the updates
       aurora.cluster.machine_updates:
         <<: *asked
       register: __aurora_cluster_waiting
 
-    - name: Record whether the machine will reboot
+    - name: Determine whether to reboot the machine
       ansible.builtin.set_fact:
         __aurora_cluster_next_step: "{{ __row | aurora.cluster._machine_step(__aurora_cluster_waiting, update_machines_reboot | default('needed')) }}"
 
@@ -66,14 +66,14 @@
           | map('extract', hostvars) | selectattr('__aurora_cluster_next_step.reboot') | map(attribute='inventory_hostname') }}"
       when: __leaving | length > 0
 
-    - name: Reboot, and check the machine's daemons
+    - name: Reboot the machine and check its daemons
       when: __aurora_cluster_next_step.reboot
       block:
         - name: "Reboot {{ inventory_hostname }}"
           ansible.builtin.reboot:
             reboot_timeout: "{{ update_machines_reboot_timeout | default(600) }}"
 
-        - name: Lock the cluster again
+        - name: Reacquire the cluster lock
           aurora.cluster.cluster_lock:
             state: held
           when: __aurora_cluster_lock is defined
@@ -89,7 +89,7 @@
             __component: "{{ __turn.0 }}"
             __entry: "{{ __turn.1 }}"
 
-    - name: Restart the components that use replaced files
+    - name: Restart the components affected by the updates
       ansible.builtin.include_role:
         name: aurora.cluster.{{ __component }}
         tasks_from: restart
@@ -129,4 +129,4 @@
       ansible.builtin.fail:
         msg: >-
           {{ inventory_hostname }}: the update did not finish; see the error above. No further machines were updated. If the machine is unreachable, check its
-          console. Fix the error and run the same command again: it will resume with this machine and return its agent to service.
+          console. Fix the error and run the same command again. The update will resume with this machine and return its agent to service.

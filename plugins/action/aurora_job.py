@@ -18,7 +18,7 @@ def changed_values(bind: object) -> list[str]:
     for name, value in bind.items() if isinstance(bind, Mapping) else ():
         written = spelling(value, name)
         if written and written.lower() != str(value).lower():
-            found.append(f"Ansible reads {name}: {written} as {value} (put the value in quotes)")
+            found.append(f"{name} is {written}, which Ansible reads as {value} (put the value in quotes)")
     return found
 
 

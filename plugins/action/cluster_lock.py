@@ -65,7 +65,7 @@ def sentence(run: dict) -> str:
         return ""
     return (
         f"{run['who']} has been changing this cluster since {run['since']} ({run['playbook']}, process {run['pid']}). "
-        "Wait for that run to finish, then run this again. If it was interrupted, take over the lock with -e aurora_cluster_take_over=true."
+        "Wait for that run to finish, then run this again. If that run was interrupted, take over the lock with -e aurora_cluster_take_over=true."
     )
 
 

@@ -49,7 +49,7 @@ _value:
   type: list
   elements: str
   sample:
-    - "group zookeeper: has 2 members (zk1, zk2), …"
+    - "group zookeeper has 2 members (zk1, zk2), but an even number of members adds no fault tolerance. …"
 """
 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.core import core_problem

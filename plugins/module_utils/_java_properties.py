@@ -14,7 +14,7 @@ def _unescaped(text: str) -> str:
     def meant(match: re.Match) -> str:
         if match[1] == "u":
             raise ValueError(
-                f"malformed \\u escape in {text!r}, so Java cannot read the file: \\u must be followed by four hex digits"
+                f"Java cannot read the file because of a malformed \\u escape in {text!r} (\\u must be followed by four hex digits)"
             )
         return chr(int(match[1][1:], 16)) if match[1][1:] else letters.get(match[1], match[1])
 

@@ -41,7 +41,7 @@ def described(plugin: str, error: BaseException, machine: str = "", component: s
     place = f" ({Path(ours[-1].filename).relative_to(COLLECTION)}, line {ours[-1].lineno})" if ours else ""
     return (
         f"{plugin} failed with an unknown error{' on ' if any(about) else ''}{', '.join(filter(None, about))}: "
-        f"{type(error).__name__}: {error}{place}. To report it, include this message, the command you ran, and its output from the plan onward"
+        f"{type(error).__name__}: {error}{place}. When reporting this error, include this message, the command you ran, and its output from the plan onward"
     )
 
 
@@ -63,7 +63,7 @@ def reported(main: Callable[[], None]) -> Callable[[], None]:
             said = described(f"aurora.cluster.{module._name.rpartition('.')[2]}", error, platform.node(), component)
             module.fail_json(  # which hides passwords
                 msg=f"{said}. Also include the output of `ansible-galaxy collection list aurora.cluster`. "
-                "See the collection's CONTRIBUTING.md for where to report it. "
+                "See the collection's CONTRIBUTING.md for where to report bugs. "
                 f"Versions: ansible-core {core}, Python {platform.python_version()}."
             )
 

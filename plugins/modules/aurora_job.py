@@ -307,7 +307,7 @@ def main() -> None:
     state, check_mode = module.params["state"], module.check_mode
     if empty := [name for name, value in module.params["bind"].items() if value is None]:
         module.fail_json(
-            msg=f"{module.params['key']}: bind: {', '.join(empty)} has no value: use '' for an empty string"
+            msg=f"{module.params['key']}: bind: {', '.join(empty)} has no value. Use '' for an empty string"
         )
     client = module.get_bin_path(module.params["client"], required=not check_mode)
     if not client:

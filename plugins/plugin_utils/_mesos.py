@@ -62,9 +62,9 @@ DISTRIBUTIONS = {
         both_cgroups=False,
         more_flags=frozenset({"cleanup_log_files"}),
         fewer_flags={
-            "agent_subsystems": "it moves the agent out of its systemd unit",
-            "seccomp_config_dir": "clusterd is built without this isolator",
-            "seccomp_profile_name": "clusterd is built without this isolator",
+            "agent_subsystems": "this flag moves the agent out of its systemd unit",
+            "seccomp_config_dir": "clusterd is built without the seccomp isolator",
+            "seccomp_profile_name": "clusterd is built without the seccomp isolator",
         },
         fewer_isolators=frozenset({"disk/xfs", "linux/seccomp", "network/port_mapping", "network/ports"}),
     ),

@@ -35,7 +35,7 @@ def lost_settings(component: str, wrapper: Mapping[str, Mapping[str, Any]], fore
     remedies = [
         f"{path}: set {wrapper[path]['variable']} to the value in this file."
         if path in wrapper
-        else f"{path}: add it to {component}_options, with the file name as the key and the contents as the value."
+        else f"{path}: add an entry to {component}_options, with the file name as the key and the contents as the value."
         for path in lost
     ]
     return (

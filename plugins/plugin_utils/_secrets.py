@@ -253,7 +253,7 @@ class Secrets:
         above = {one.issuer for one in signers if one.subject == signers[0].subject}
         if not above & {one.subject for one in signers}:
             names_of = " and ".join(sorted(name.rfc4514_string() for name in above))
-            return f"contains a ca.crt issued by {names_of}, which the daemons must also trust: append the issuer's certificate to ca.crt"
+            return f"contains a ca.crt issued by {names_of}, but the daemons must also trust that issuer: append the issuer's certificate to ca.crt"
         if self.data("ca.key") is not None:
             try:
                 same = self._load("ca.key", _certificates.key).public_key() == signers[0].public_key()
@@ -261,7 +261,7 @@ class Secrets:
                 return f"contains an {error}"
             return "" if same else "contains ca.key, which does not match ca.crt"
         if self.data(f"{host}.crt") is None and _certificates.has_key(self.data("ca.crt") or b""):
-            return f"is missing {host}.crt. To generate it using the key in ca.crt, copy ca.crt to ca.key"
+            return f"is missing {host}.crt. To generate the certificate using the key in ca.crt, copy ca.crt to ca.key"
         return self._problem(host, names, None) or self._refusal(host)
 
 

@@ -52,7 +52,7 @@ def foreseen(error: Exception) -> bool:
 def report(plugin: str, error: Exception, machine: str = "", component: str = "") -> str:
     """Return what a person reads of an error that nobody foresaw."""
     return (
-        f"{described(plugin, error, machine, component)}. See {COLLECTION / 'CONTRIBUTING.md'} for where to report it. "
+        f"{described(plugin, error, machine, component)}. See {COLLECTION / 'CONTRIBUTING.md'} for where to report bugs. "
         f"Versions: aurora.cluster {version()}, ansible-core {core}."
     )
 

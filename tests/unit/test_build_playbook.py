@@ -104,5 +104,7 @@ def test_an_archive_may_be_named_by_its_whole_path(build, tmp_path):
 def test_a_command_without_quotes(build):
     run = build(True)
     assert run.returncode == 2
-    said = 'build_command must be a string, but Ansible parsed it as a boolean (true). Put it in quotes, for example "true"'
+    said = (
+        'build_command must be a string, but Ansible parsed it as a boolean (true). Quote the value, for example "true"'
+    )
     assert said in " ".join(run.stdout.split())

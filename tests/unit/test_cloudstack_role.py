@@ -112,7 +112,7 @@ def test_nothing_is_destroyed_without_the_users_word(play, double, confirm):
     double.add_machine("web", tags={"aurora_cluster": "blue"})
     done = play("playbooks/destroy.yml", **({} if confirm is None else {"instances_cloudstack_confirm": confirm}))
     assert done.returncode == 2
-    assert "This would destroy devtools in cluster aurora, including the disks. Nothing was changed." in said(done)
+    assert "This would destroy devtools in cluster aurora, including all disks. Nothing was changed." in said(done)
     assert (writes(double), names(double)) == ([], ["devtools", "web"])
 
 
@@ -127,7 +127,7 @@ def test_machines_go_although_the_key_is_lost(play, double, tmp_path):
     done = play(playbook, instances_cloudstack_confirm="aurora")
     assert done.returncode == 0, said(done)
     assert "Keeping key pair aurora-cluster-aurora in the cloud" in said(done)
-    assert "cannot verify that it is yours because ~/.ssh/id_ed25519.pub does not exist" in said(done)
+    assert "Its ownership cannot be verified because ~/.ssh/id_ed25519.pub does not exist" in said(done)
     assert (names(double), names(double, "keypair")) == (["web"], ["aurora-cluster-aurora"])
 
 

@@ -112,7 +112,7 @@ def test_the_samples_machines_come_are_told_of_and_go(play, double, tmp_path):
     assert "changed=0" in again.stdout, said(again)
 
     refused = play(tmp_path / "absent.yml", instances_exoscale_confirm="blue")
-    assert "This would destroy m1, m2 in cluster aurora, including the disks. Nothing was changed." in said(refused)
+    assert "This would destroy m1, m2 in cluster aurora, including all disks. Nothing was changed." in said(refused)
     assert "make cloud-down CLOUD=inventory/exoscale CONFIRM=aurora" in said(refused)
     gone = play(tmp_path / "absent.yml", instances_exoscale_confirm="aurora")
     assert gone.returncode == 0, said(gone)

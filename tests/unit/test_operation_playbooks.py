@@ -41,7 +41,7 @@ def play(
     ("arguments", "refusal"),
     [
         (DRILL, "This drill deliberately injects failures into the cluster: scheduler."),
-        ([*DRILL, *CONFIRMED], "here is the controller. Run drills only on remote machines that can safely fail."),
+        ([*DRILL, *CONFIRMED], "here is the controller. Run drills only on remote machines that are safe to disrupt."),
         (
             [*DRILL, "-e", '{"aurora_cluster_name": 7}', "-e", "aurora_cluster_confirm=7"],
             "here is the controller.",
@@ -66,11 +66,11 @@ def play(
         ),
         (
             ["backup_schedule", "-e", "backup_schedule=nightly"],
-            "backup_schedule (nightly) is invalid. Set it to never or to a systemd.time(7) calendar expression",
+            'backup_schedule (nightly) is invalid. Set it to "never" or to a systemd.time(7) calendar expression',
         ),
         (
             ["backup_schedule"],
-            "backup_schedule is not set. Set it to never or to a systemd.time(7) calendar expression",
+            'backup_schedule is not set. Set it to "never" or to a systemd.time(7) calendar expression',
         ),
         (["backup_schedule", "-e", "backup_schedule=2026-12-20"], "backup_schedule (2026-12-20) is in the past"),
         (
@@ -259,7 +259,7 @@ def test_tables_can_be_read_in_each_form_of_output(tmp_path, monkeypatch, form):
         task
         for playbook in ("_look", "status")
         for task in tasks(yaml.safe_load((ROOT / "playbooks" / f"{playbook}.yml").read_text()))
-        if task.get("name") in ("Show the plan", "Show the table")
+        if task.get("name") in ("Show the plan", "Show the status table")
     ]
     told = {
         "__aurora_cluster_plan": {"table": rows},

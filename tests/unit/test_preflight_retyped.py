@@ -18,9 +18,9 @@ SAID = [
     "and prefix it with a letter, as in 'r00123', because Mesos would otherwise read it as 123",
     "host mesos-slave: mesos_slave_attributes: window is 12:30, which Ansible reads as 750: put it in quotes",
     "host mesos-slave: mesos_slave_resources: CPUS is not a standard Mesos resource, so 'cpus' would default to the machine's full capacity: "
-    "rename it to cpus, or set cpus as well",
+    "rename the resource to cpus, or set cpus as well",
     "host mesos-slave: mesos_slave_resources: ram is not a standard Mesos resource, so 'mem' would default to the machine's full capacity: "
-    "rename it to mem, or set mem as well",
+    "rename the resource to mem, or set mem as well",
     "host mesos-slave: mesos_slave_options: invalid value 'no' for strict: expected true or false",
 ]
 
@@ -40,7 +40,7 @@ def test_a_quorum_of_all_masters_is_worth_a_warning(checked):
     found = checked(change)
     assert found.problems == []
     assert (
-        "mesos_master_quorum requires 3 of 3 members, so the group tolerates no failures: leave it unset"
+        "mesos_master_quorum requires 3 of 3 members, so the group tolerates no failures: leave the variable unset"
         in " ".join(found.warnings)
     )
 

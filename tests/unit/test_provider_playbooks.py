@@ -33,7 +33,7 @@ def test_no_provider(tmp_path, playbook, provider, shown):
     )
     said = " ".join(result.stdout.split())
     assert result.returncode == 2, said
-    assert f"aurora_cluster_provider {shown}. To create machines, set it in the inventory" in said
+    assert f"aurora_cluster_provider {shown}. To create machines, set this variable (in the inventory" in said
     assert f"one of {', '.join(PROVIDERS)}." in said
     assert "node1" not in said, "no machine was touched"
 

@@ -73,7 +73,7 @@ def test_machines_that_do_not_answer_are_all_named_before_any_change():
         # Preflight finds that out before any machine is asked; without it, the role does.
         (
             ["--skip-tags", "preflight"],
-            "mesos-master: mesos_master: failed to install mesos 9.9.9 (mesos_master_package_name",
+            "mesos-master: failed to install the mesos_master package mesos 9.9.9 (mesos_master_package_name",
         ),
     ],
 )

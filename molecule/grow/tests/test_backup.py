@@ -137,7 +137,7 @@ def test_what_was_taken_off_the_machines_comes_back_from_the_backup(backup):
     run = CLUSTER.play("site.yml")
     assert run.status == 0, run.said
     confirmed = {"restore_from": str(backup), "aurora_cluster_confirm": "example"}
-    CLUSTER.cut("Replace the state with the saved one:", "playbooks/restore.yml", variables=confirmed)
+    CLUSTER.cut("Replace the current state with the saved state:", "playbooks/restore.yml", variables=confirmed)
     run = CLUSTER.play("playbooks/restore.yml", variables=confirmed)
     assert run.status == 0, run.said
     assert "1 job (www-data: 1)" in run.words.partition("RESTORED: the backup from 2")[2]

@@ -66,7 +66,7 @@ def test_a_dead_machine_gives_way_to_one_of_another_name(before):
     assert "resize_gone" in refused.words
     # Mesos reaches no ZooKeeper while its settings hold a name that nobody knows.
     CLUSTER.cut(
-        "Write the settings and units for the Mesos master",
+        "Write the configuration and systemd units for the Mesos master",
         "playbooks/resize.yml",
         *REPLACED,
         variables={"resize_gone": True},
@@ -80,7 +80,7 @@ def test_a_dead_machine_gives_way_to_one_of_another_name(before):
 
 
 def test_five_of_each_become_three(before):
-    CLUSTER.cut("Remove the settings for", "playbooks/resize.yml", *LEAVING)  # the unit is gone by then
+    CLUSTER.cut("Remove the configuration for", "playbooks/resize.yml", *LEAVING)  # the unit is gone by then
     play("playbooks/resize.yml", *LEAVING)
     assert members(*NAMES, "four", "six") == [NAMES] * 3
     assert held() == before

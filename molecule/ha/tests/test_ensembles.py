@@ -113,7 +113,7 @@ def test_nothing_is_restarted_where_a_machine_did_not_get_its_packages():
     playbooks = ["playbooks/install.yml", "playbooks/mesos_master.yml"]
     run = THREE.play(*playbooks, "--limit", "one,two,three", variables=variables)
     assert run.status != 0
-    assert "two: mesos_master: failed to install mesos 9.9.9 (mesos_master_package_name" in run.words
+    assert "two: failed to install the mesos_master package mesos 9.9.9 (mesos_master_package_name" in run.words
     assert (run.changed["one"], run.changed["three"]) == (0, 0)
     assert {unit: starts(unit) for unit in MEMBERS} == before
 

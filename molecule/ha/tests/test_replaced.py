@@ -48,7 +48,7 @@ def test_a_majority_that_is_lost_comes_back_from_a_backup(tmp_path):
     assert THREE.play("playbooks/provision.yml", timeout=600).status == 0
     run = THREE.play("site.yml")
     assert (run.status != 0, run.changes) == (True, {}), run.said
-    assert "but a new member must copy it from a majority (2 members)" in run.words
+    assert "but a new member must copy the state from a majority (2 members)" in run.words
     meant = {"restore_from": str(backup), "restore_over_tasks": True, "aurora_cluster_confirm": "example"}
     run = THREE.play("playbooks/restore.yml", variables=meant, timeout=900)
     assert run.status == 0, run.said

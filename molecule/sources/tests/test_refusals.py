@@ -51,26 +51,30 @@ def reason(run: Run, failed: str, remedy: str) -> str:
 
 
 def test_a_wrong_checksum_of_a_file_stops_the_role_too(wrong):
-    said = reason(wrong, "north: mesos_master: failed to install mesos 9.9", "Set mesos_master_package_source")
+    said = reason(
+        wrong, "north: failed to install the mesos_master package mesos 9.9", "Set mesos_master_package_source"
+    )
     right = MADE["mesosphere"]["checksum"].removeprefix("sha256:")
     assert f"Checksum mismatch for {SOURCES / MESOS} (expected {WRONG}, got {right})" in said
     assert wrong.changed["north"] == 0
 
 
 def test_a_wrong_checksum_of_a_download_stops_the_role(wrong):
-    said = reason(wrong, "west: mesos_slave: failed to install mesos 9.9", "Set mesos_slave_package_source")
+    said = reason(wrong, "west: failed to install the mesos_slave package mesos 9.9", "Set mesos_slave_package_source")
     assert f"did not match {WRONG.removeprefix('sha256:')}" in said
 
 
 def test_a_wrong_checksum_of_a_tarball_stops_the_role(wrong):
     url = f"{URL}/{MADE['scheduler_archive']['file']}"
-    said = reason(wrong, f"south: aurora_scheduler: failed to unpack {url}", "Check that aurora_scheduler_archive_url")
+    said = reason(
+        wrong, f"south: failed to unpack the aurora_scheduler archive {url}", "Check that aurora_scheduler_archive_url"
+    )
     assert f"did not match {WRONG.removeprefix('sha256:')}" in said
     assert wrong.changed["south"] == 0
 
 
 def test_a_package_that_needs_python2_is_named_with_what_it_needs(wrong):
-    assert "east: mesos_slave_executor: failed to install aurora-executor 0.22.0" in wrong.words
+    assert "east: failed to install the mesos_slave_executor package aurora-executor 0.22.0" in wrong.words
     assert "(mesos_slave_executor_package_name" in wrong.words
     assert "Depends: python2.7" in wrong.words
     assert package("east", "aurora-executor") == MADE["executor"]["version"]
@@ -94,7 +98,7 @@ def persons_settings():
 
 def test_a_persons_wrapper_settings_are_refused_by_name_and_can_be_ignored(persons_settings):
     said = refused("install.yml", "north") + refused("install.yml", "west")
-    assert "/etc/mesos-master/offer_timeout: add it to mesos_master_options" in said
+    assert "/etc/mesos-master/offer_timeout: add an entry to mesos_master_options" in said
     assert "/etc/mesos/zk: set mesos_master_zk to the value in this file" in said
     assert "/etc/mesos-slave/work_dir: set mesos_slave_work_dir to the value in this file" in said
     for kept in ("/etc/mesos-master/work_dir:", "/etc/mesos-master/quorum:", "set mesos_slave_master"):

@@ -64,7 +64,7 @@ def waiting(tasks: Iterable[dict[str, Any]], there: set[str], why: dict[str, str
         assigned = task["assignedTask"]
         if task["status"] == "RUNNING" and assigned["taskId"] in there:
             continue
-        status = "lost, but not yet detected by Aurora" if task["status"] == "RUNNING" else task["status"]
+        status = "lost, but Aurora still reports it as running" if task["status"] == "RUNNING" else task["status"]
         state = ": ".join(filter(None, (status, why.get(assigned["taskId"], ""))))
         job = assigned["task"]["job"]
         found.append(f"{job['role']}/{job['environment']}/{job['name']} {assigned.get('instanceId', 0)} ({state})")

@@ -94,7 +94,7 @@ class KeyPair(Removable):
             raise Problems(
                 [
                     f"key_pair: {self.name} is already registered with a different public key (registered: {self.row['fingerprint']}, "
-                    f"yours: {self._mark}). Use a different name, or delete that key pair in the cloud."
+                    f"yours: {self._mark}). Use a different name, or delete the existing key pair from the cloud."
                 ]
             )
 
@@ -109,7 +109,7 @@ class KeyPair(Removable):
         """Only a key pair with the cluster's name and the given public key goes; any other may be somebody's."""
         if self.problem and self._ours and self.row is not None:
             self.warnings.append(
-                f"Keeping {self.label} because there is no valid public key to compare it with ({self.problem})."
+                f"Keeping {self.label} because there is no valid public key to verify its fingerprint against ({self.problem})."
             )
         if not (self._ours and self.row is not None and self._mark and self.row.get("fingerprint") == self._mark):
             return None
@@ -284,7 +284,7 @@ class SecurityGroup(Removable):
         if unknown := [rule_text(rule) for rule in unwanted if not all(have[rule])]:
             raise CloudError(
                 None,
-                f"cannot remove unwanted rules from {self.label} because the cloud API returned no ID for them: {', '.join(unknown)}",
+                f"the cloud API returned no IDs for these unwanted rules, so they cannot be removed from {self.label}: {', '.join(unknown)}",
                 "Remove them manually.",
             )
 

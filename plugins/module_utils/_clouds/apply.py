@@ -161,7 +161,7 @@ class Apply:
             self._tag(step, job.resource, {}, step.wanted.tags)
         else:
             self.failed.setdefault(step.name, []).append(
-                "The machine was deployed but not tagged because the cloud API did not return its ID: run again."
+                "The machine was deployed but not tagged because the cloud API did not return the machine ID. Run again."
             )
 
     def _wait(self):

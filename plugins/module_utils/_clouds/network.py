@@ -39,7 +39,7 @@ def from_exception(error, command, exc, endpoint, timeout, clean):
     if isinstance(exc, errors.TooManyRedirects):
         target = exc.response.headers.get("Location", "") if exc.response is not None else ""
         text = f"{endpoint} redirects to {target.split('?', 1)[0] or 'another address'}"
-        return error(command, clean(text), "If that is the cloud API, use it as the endpoint.")
+        return error(command, clean(text), "If the redirect target is the cloud API, use that URL as the endpoint.")
     if isinstance(exc, errors.Timeout):
         sent = not isinstance(exc, errors.ConnectTimeout)
         text = f"{endpoint} did not respond within {timeout:g} s"
@@ -53,7 +53,7 @@ def from_exception(error, command, exc, endpoint, timeout, clean):
         remedy = "Check HTTPS_PROXY, HTTP_PROXY and NO_PROXY."
         return error(command, f"cannot reach {endpoint} through the proxy: {said}", remedy, passing=True)
     broken = isinstance(exc, (errors.ConnectionError, errors.ChunkedEncodingError, errors.ContentDecodingError))
-    remedy = "Check the endpoint and your network connection, and that the cloud API is up."
+    remedy = "Check the endpoint and your network connection, and make sure the cloud API is up."
     sent = not isinstance(reason, (ConnectionRefusedError, socket.gaierror))
     text = f"cannot reach {endpoint}: {said}"
     return error(command, text, remedy, passing=broken, outcome_unknown=broken and sent)

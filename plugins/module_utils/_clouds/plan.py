@@ -102,7 +102,7 @@ def _step_for(plan, wanted, machines, cluster):
     ours += [machine for machine in machines if is_untagged(machine, cluster)]
     if len(ours) > 1:
         ids = ", ".join(sorted(machine.id for machine in ours))
-        plan.problems.append(f"{name}: {len(ours)} machines in this cluster have this name ({ids}): remove all but one")
+        plan.problems.append(f"{name}: {len(ours)} machines in this cluster have this name ({ids}). Delete all but one")
         return
     if not ours:
         # One whose zone is not told may be in this one.
@@ -112,9 +112,9 @@ def _step_for(plan, wanted, machines, cluster):
             plan.problems.append(
                 f"{name}: zone {wanted.facts['zone']} already has a machine with this name ({strangers[0].id}) that "
                 + (
-                    f"belongs to cluster {owner}: use a different name"
+                    f"belongs to cluster {owner}. Use a different name"
                     if owner
-                    else "does not belong to this cluster: use a different name, or tag that machine with "
+                    else "does not belong to this cluster. Use a different name, or tag the existing machine with "
                     f"{CLUSTER_TAG}={cluster}"
                 )
             )
@@ -125,8 +125,8 @@ def _step_for(plan, wanted, machines, cluster):
     if machine.state not in (RUNNING, STOPPED, MOVING):
         # Whether it ever ran, and what its disk holds, nobody knows here.
         plan.problems.append(
-            f"{name}: machine {machine.id} is in state {machine.facts['state'] or 'unknown'} and will not be recreated automatically: "
-            "repair it in the cloud, or delete it if you do not need its disk, then run again"
+            f"{name}: machine {machine.id} is in state {machine.facts['state'] or 'unknown'} and will not be recreated automatically. "
+            "Repair the machine in the cloud console, or delete it if you do not need its disk. Then run again"
         )
         return
     # One that is stopping is met in check mode, which does not wait for it.
@@ -135,12 +135,12 @@ def _step_for(plan, wanted, machines, cluster):
     different, besides = drift(machine, wanted)
     if besides:
         plan.warnings.append(
-            f"{name} has extra {' and '.join(besides)}. These are left in place; remove the extra ones manually if they are not needed."
+            f"{name} has extra {' and '.join(besides)}. The extra entries are left in place; remove them manually if they are not needed."
         )
     if different:
         plan.warnings.append(
-            f"{name} differs from its configuration in {', '.join(different)}. Such changes are not applied to existing machines: "
-            "destroy and reprovision the machine, or change it manually in the cloud."
+            f"{name} differs from its configuration in {', '.join(different)}. These changes are not applied to existing machines. "
+            "Destroy and reprovision the machine, or change it manually in the cloud console."
         )
 
 
@@ -174,13 +174,13 @@ def _perhaps_there(steps, machines, cluster):
     for machine in machines if new else ():
         if is_ours(machine, cluster) and machine.name.lower() in new:
             problems.append(
-                f"{new[machine.name.lower()]}: machine {machine.id} in this cluster is named {machine.name}, and host names are "
-                "case-insensitive: use the same capitalisation in the configuration"
+                f"{new[machine.name.lower()]}: machine {machine.id} in this cluster is named {machine.name}, which differs only in case. "
+                "Host names are case-insensitive, so use the existing capitalisation in the configuration"
             )
         elif not machine.name and (is_ours(machine, cluster) or not machine.id):
             problems.append(
-                f"{', '.join(new.values())}: may already exist as {machine}, for which the cloud API returned no name: "
-                "name that machine in the cloud, or contact your cloud provider"
+                f"The cloud API returned {machine} without a name, so {', '.join(new.values())} may already exist. "
+                "Set that machine's name in the cloud console, or contact your cloud provider"
             )
     return problems
 
@@ -199,11 +199,11 @@ def _recoverable(steps, destroyed, cluster):
             owner = (
                 "this machine "
                 if is_ours(machine, cluster) or machine.begun == cluster
-                else "a machine with this name that does not belong to this cluster "
+                else "a machine with the same name outside this cluster "
             )
             problems.append(
-                f"{step.name}: {owner}was destroyed but can still be recovered with its disk: recover or expunge machine "
-                f"{machine.id} in the cloud, then run again"
+                f"{step.name}: {owner}was destroyed but can still be recovered with its disk. Recover or expunge machine "
+                f"{machine.id} in the cloud console, then run again"
             )
     return problems
 
@@ -223,8 +223,9 @@ def _perhaps_renamed(steps, others):
         if new:
             problems.append(
                 f"{machine}: `purge` would destroy this machine and its {', '.join(sorted(groups))} data, and {', '.join(new)} would replace "
-                "it with no data. If you renamed the machine, use the same name in the configuration and in the cloud. Otherwise, run "
-                "without `purge` first, and purge once the cluster is healthy with the replacement"
+                "the machine without inheriting that data. "
+                "If you renamed the machine, use the same name in the configuration and in the cloud. Otherwise, run "
+                "without `purge` first, and purge once the replacement has joined and the cluster is healthy"
             )
     return problems
 
@@ -243,11 +244,11 @@ def make_removal(names, machines, cluster):
 def _obstacles(steps):
     """Problems of machines that nothing can be done about, or that shall go and may not."""
     return [
-        f"{step.name}: cannot manage this machine because the cloud API did not return its ID"
+        f"{step.name}: cannot manage this machine because the cloud API did not return the machine ID"
         for step in steps
         if step.changes and step.machine and not step.machine.id
     ] + [
-        f"{step.name}: machine {step.machine.id} has delete protection enabled: disable it in the cloud"
+        f"{step.name}: machine {step.machine.id} has delete protection enabled. Disable the protection in the cloud console"
         for step in steps
         if step.action == "destroy" and step.machine.protected
     ]
@@ -257,7 +258,7 @@ def _left_over(machines, cluster, names):
     """Warnings about machines that an interrupted run deployed and could not tag any more."""
     return [
         f"{machine} ({machine.id}) was deployed for this cluster, but the run was interrupted before the machine was tagged. "
-        f"It has been left unchanged: tag it with {CLUSTER_TAG}={cluster}, or delete it manually."
+        f"The machine has been left unchanged. Tag it with {CLUSTER_TAG}={cluster}, or delete it manually."
         for machine in machines
         if is_untagged(machine, cluster) and machine.name not in names
     ]

@@ -179,7 +179,7 @@ class Run:
         for machine in self.stuck:
             # What is being destroyed is in the way of nothing but the removal of what it uses.
             if removed or not is_leaving(machine):
-                said = f"Skipped because the machine is still in state {machine.facts['state']}: check it in the cloud, then run again."
+                said = f"Skipped because the machine is still in state {machine.facts['state']}. Check the machine in the cloud console, then run again."
                 failed.setdefault(str(machine), []).append(said)
         ours = self.ours(plan, failed)
         listed_anew = False

@@ -38,7 +38,7 @@ def own_spread_rows(rows, cluster, wanted):
     if taken := sorted({*wanted} & {row.get("name") for row in rows} - own.keys()):
         raise Problems(
             [
-                f"spread: anti-affinity group {taken[0]} already exists and does not belong to this cluster. Rename or delete it."
+                f"spread: anti-affinity group {taken[0]} already exists and does not belong to this cluster. Rename or delete that group."
             ]
         )
     return own

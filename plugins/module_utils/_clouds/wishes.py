@@ -32,18 +32,18 @@ def wish_problems(params, missing):
     problems = []
     if not CLUSTER_NAME.fullmatch(params["cluster"]):
         problems.append(
-            f"cluster: {params['cluster']!r} is not a valid name: use up to 42 letters, digits and hyphens, with no leading or trailing hyphen"
+            f"cluster: {params['cluster']!r} is not a valid name. Use up to 42 letters, digits and hyphens, with no leading or trailing hyphen"
         )
     if params["state"] != "present":
         return problems
     if not params["machines"]:
-        problems.append("machines: the list is empty. To remove all machines, set state: absent")
+        problems.append("machines: the list is empty. To destroy all machines, set `state: absent`")
     for wish in params["machines"] or []:
         if lacks := missing(wish):
-            problems.append(f"{wish['name']}: missing {', '.join(lacks)}: specify a name or ID")
+            problems.append(f"{wish['name']}: missing {', '.join(lacks)}. Specify a name or ID")
         if not isinstance(wish["user_data"], (str, type(None))):
             problems.append(
-                f"{wish['name']}: user_data must be a string: use a YAML block scalar (`user_data: |`) with `#cloud-config` as the first line"
+                f"{wish['name']}: user_data must be a string. Use a YAML block scalar (`user_data: |`) with `#cloud-config` as the first line"
             )
     for part in ("security_group", "public_access"):
         if params.get(part) and not params[part]["admin_cidrs"]:
@@ -100,7 +100,7 @@ class Lookup:
             if not HOST_NAME.fullmatch(name):
                 self.problem(
                     name,
-                    "invalid machine name: use up to 63 letters, digits and hyphens, starting with a letter and not ending with a hyphen",
+                    "invalid machine name. Use up to 63 letters, digits and hyphens, starting with a letter and not ending with a hyphen",
                 )
 
     def tags(self, wish, cluster):
@@ -108,7 +108,7 @@ class Lookup:
         if ROLE_TAG in wish["tags"] or CLUSTER_TAG in wish["tags"]:
             self.problem(
                 wish["name"],
-                f"the tags {CLUSTER_TAG} and {ROLE_TAG} are set automatically from `cluster` and `groups`: remove them from `tags`",
+                f"the tags {CLUSTER_TAG} and {ROLE_TAG} are set automatically from `cluster` and `groups`. Remove these two tags from `tags`",
             )
         for key, value in wish["tags"].items():
             if isinstance(value, (dict, list)) or value is None:
@@ -117,7 +117,7 @@ class Lookup:
         if wish["groups"]:
             tags[ROLE_TAG] = self.role_value(wish["groups"])
         for word in roles_of(",".join(wish["groups"]), RESERVED_GROUPS)[1]:
-            self.problem(wish["name"], f"groups: {word!r} is not a valid inventory group name: use a different name")
+            self.problem(wish["name"], f"groups: {word!r} is not a valid inventory group name. Use a different name")
         tags[CLUSTER_TAG] = cluster
         for key, value in tags.items():
             if problem := self.tag_problem(key, value):

@@ -25,7 +25,7 @@ BY_CODE = {
     429: "Run fewer concurrent API clients on this account, or ask your cloud provider to raise api.throttling.max.",
     432: "This API command is not available to the account.",
     511: SECOND_FACTOR,
-    530: "The management server log has the details: send your cloud provider the command name and the time of the error.",
+    530: "The details are in the management server log. Send the command name and the time of the error to your cloud provider.",
     531: "The account does not have the required permission: contact the domain administrator.",
     532: LIMIT,
     533: "The cloud has insufficient capacity: try again later, or use a different zone or a smaller offering.",
@@ -45,8 +45,9 @@ BY_TEXT = (
     (r"delete ?protection", "To delete the resource, first disable its delete protection in the cloud."),
     (
         r"host ?name .* already exists",
-        "Another machine in this network already has this name. In a shared network, it may belong to another account. It may also have been "
-        "destroyed but not yet expunged, in which case it can still be recovered with its disk. Recover it, or use a different name, "
+        "Another machine in this network already has this name. In a shared network, that machine may belong to another account. "
+        "It may also have been "
+        "destroyed but not yet expunged, in which case it can still be recovered with its disk. Recover the machine, or use a different name, "
         "for example one prefixed with your cluster name.",
     ),
 )
@@ -62,10 +63,10 @@ def _remedy(code, text, settings, skew):
         if skew is not None and abs(skew) > CLOCK_SKEW:
             way = "ahead of" if skew > 0 else "behind"
             return f"The local clock is {abs(skew):.0f} s {way} the server clock, which invalidates signed requests: synchronise the clock."
-        return f"Check the API key (from {origin}) and its secret, and that the account is allowed to run this command."
+        return f"Check the API key (from {origin}) and its secret, and make sure the account is allowed to run this command."
     if code == 403:
         return (
-            "The endpoint no longer accepts these requests, or blocks them from your address. Exoscale shut down its CloudStack API on"
+            "The endpoint no longer accepts CloudStack API requests, or is blocking your IP address. Exoscale shut down its CloudStack API on"
             f" 1 May 2024. Ask your cloud provider whether {settings.endpoint} is still a valid CloudStack endpoint."
         )
     if code in (404, 405):

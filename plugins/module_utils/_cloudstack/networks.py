@@ -115,7 +115,7 @@ class Networks:
         for result in results:
             if isinstance(result, CloudError) and result.outcome_unknown:
                 result.remedy = (
-                    "The address may still have been allocated: look for a new public address without the "
+                    "The address may still have been allocated. Look for a new public IP address without the "
                     f"{CLUSTER_TAG} tag and release it to avoid further charges."
                 )
         # The first error of those that could not be had.
@@ -131,7 +131,7 @@ class Networks:
         except CloudError as error:
             called = ", ".join(str(address or identifier) for address, identifier in made)
             error.remedy = (
-                f"Public address {called} was acquired but could not be tagged: release it manually, or "
+                f"Public IP address {called} was acquired but could not be tagged. Release the address manually, or "
                 f"tag it with {CLUSTER_TAG}={self._cluster}."
             )
             raise

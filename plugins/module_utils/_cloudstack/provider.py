@@ -158,7 +158,7 @@ class CloudStackProvider(provider.Provider):
             if step.action == "deploy" and step.wanted.facts["address"] and step.wanted.wish["networks"]
         ]
         return [
-            f"{name}: the address is already in use by {owner}: use a different address"
+            f"{name}: the requested IP address is already in use by {owner}. Use a different address"
             for name, owner in wished
             if owner
         ]

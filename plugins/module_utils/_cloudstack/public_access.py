@@ -61,22 +61,20 @@ class PublicAccess(Part):
         row = next((row for row in self._layout.addresses if text(row.get("ipaddress")) == wished), None)
         problem = None
         if not self._layout.forwarding:
-            problem = "`address` is only valid with port forwarding, because static NAT needs one address per machine: remove `address`"
+            problem = "`address` is only valid with port forwarding, because static NAT needs one address per machine. Remove `address`"
         elif row is None:
             known = ", ".join(sorted(str(row.get("ipaddress")) for row in self._layout.addresses)) or "none"
-            problem = f"address {wished} is not allocated to this account (allocated: {known}): remove `address` to acquire a new one"
+            problem = f"address {wished} is not allocated to this account (allocated: {known}). Remove `address` to acquire a new public IP address"
         elif is_static_nat(row):
             owner = row.get("virtualmachinename") or "a machine"
-            problem = (
-                f"address {wished} is used for static NAT to {owner} and cannot forward ports: use a different address"
-            )
+            problem = f"address {wished} is used for static NAT to {owner} and cannot be used for port forwarding. Use a different address"
         if problem:
             raise Problems([f"public_access: {problem}"])
 
     def network_problem(self, networks):
         """Why a machine in these networks cannot be reached this way, or None."""
         if not networks:
-            return "public_access requires an isolated network or a VPC tier: specify one in `networks`"
+            return "public_access requires an isolated network or a VPC tier. Specify one in `networks`"
         network = networks[0]
         kind, name = str(network.get("type")), network.get("name")
         if not text(network.get("vpcid")):
@@ -87,8 +85,8 @@ class PublicAccess(Part):
         if acl in (None, DEFAULT_DENY, self._acl_name):
             return None
         return (
-            f"tier {name} uses ACL {acl}, which does not belong to this cluster and will not be modified: switch the tier to "
-            f"{DEFAULT_DENY} in the cloud, and the next run will replace that with the cluster ACL"
+            f"tier {name} uses ACL {acl}, which does not belong to this cluster and will not be modified. Set the tier's ACL to "
+            f"{DEFAULT_DENY} in the cloud console. The next run will then replace {DEFAULT_DENY} with the cluster ACL"
         )
 
     # The difference, and what is done about it
@@ -103,8 +101,8 @@ class PublicAccess(Part):
                 if cards and text(network["id"]) not in cards:
                     there = ", ".join(step.machine.facts["networks"]) or "another network"
                     problems.append(
-                        f"{step.name}: cannot move an existing machine from {there} to {network.get('name')}: "
-                        "specify its current network, or destroy and reprovision it"
+                        f"{step.name}: cannot move an existing machine from {there} to {network.get('name')}. "
+                        "Specify the machine's current network, or destroy and reprovision the machine"
                     )
         if problems:
             raise Problems(problems)

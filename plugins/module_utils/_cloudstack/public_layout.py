@@ -175,7 +175,7 @@ class Layout:
             self._ports[member.name] = next(free, None)
             if self._ports[member.name] is None:
                 raise Problems(
-                    [f"public_access: no free port at or above {self._wish['first_port']}: set a lower first_port"]
+                    [f"public_access: no free port at or above {self._wish['first_port']}. Set a lower first_port"]
                 )
         return self._ports[member.name]
 

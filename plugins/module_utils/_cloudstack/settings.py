@@ -152,7 +152,7 @@ def resolve(options, environ=None):
             raise CloudStackError(
                 None,
                 f"{origins[option]} contains quotes or spaces, which would become part of the value",
-                f"Specify only the {option}, and put any comment on a separate line.",
+                f"Specify only the {option} value, and put any comment on a separate line.",
             )
     missing = [option for option in ("endpoint", "key", "secret") if not values[option]]
     if missing:

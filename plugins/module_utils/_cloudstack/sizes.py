@@ -91,7 +91,9 @@ def data_disk_of(lookup, wish):
     fixed = integer(row.get("disksize")) or None
     if boolean(row.get("iscustomized")) is True:
         if not size or size < 1:
-            lookup.problem(name, f"disk offering {row.get('name')} has a custom size: set data_disk to the size in GB")
+            lookup.problem(
+                name, f"disk offering {row.get('name')} requires a custom size. Set data_disk to the size in GB"
+            )
         return {"diskofferingid": text(row.get("id")), "size": size}
     if size is not None and fixed is not None and size != fixed:
         lookup.problem(
@@ -112,6 +114,6 @@ def user_data_of(lookup, wish, method):
         lookup.problem(
             wish["name"],
             f"user_data is {len(encoded)} bytes after compression and encoding, which exceeds the {limit}-byte limit "
-            f"for {method.upper()} requests: shorten it{remedy}",
+            f"for {method.upper()} requests. Shorten user_data{remedy}",
         )
     return encoded

@@ -121,7 +121,8 @@ class Resolver(Lookup):
         same = [key.lower() for key in found]
         if double := sorted(key for key in found if same.count(key.lower()) > 1):
             self.problem(
-                wish["name"], f"tags {' and '.join(double)} differ only in case, which CloudStack ignores: remove one"
+                wish["name"],
+                f"tags {' and '.join(double)} differ only in case, but CloudStack tag keys are case-insensitive. Keep only one",
             )
         return found
 
@@ -206,7 +207,8 @@ class Resolver(Lookup):
         if services and "UserData" not in services:
             self.problem(
                 machine,
-                f"network {network.get('name')} does not provide the UserData service, which delivers SSH keys and user data: list a different network first",
+                f"network {network.get('name')} does not provide the UserData service, which delivers SSH keys and user data. "
+                "Put a network with this service first in `networks`",
             )
 
     def _vpc(self, wanted, zone):
@@ -223,7 +225,7 @@ class Resolver(Lookup):
         if (names or self._group) and boolean(zone.get("securitygroupsenabled")) is not True:
             self.problem(
                 wish["name"],
-                f"zone {zone.get('name')} does not support security groups: remove them, list an isolated network or VPC tier "
+                f"zone {zone.get('name')} does not support security groups. Remove the security groups, list an isolated network or VPC tier "
                 "in `networks`, and set public_access",
             )
             return []

@@ -26,7 +26,7 @@ class KeyPair(access.KeyPair):
         if self.row is None and not KEY_NAME.fullmatch(self.name):
             raise Problems(
                 [
-                    f"key_pair: {self.name!r} is not a valid Exoscale SSH key name: use up to 255 letters, digits, dots, hyphens and "
+                    f"key_pair: {self.name!r} is not a valid Exoscale SSH key name. Use up to 255 letters, digits, dots, hyphens and "
                     "underscores, starting with a letter or digit"
                 ]
             )

@@ -18,8 +18,8 @@ from ansible_collections.aurora.cluster.plugins.module_utils._clouds.errors impo
 # Requests are signed for ten minutes. A clock that is further off makes them expire before they arrive.
 CLOCK_SKEW = 240
 LIMIT = "The organisation has reached its quota: delete unused resources, or ask Exoscale to increase the quota."
-PROTECTED = "The instance has delete protection enabled: disable it (`exo compute instance update NAME --protection=false`) and run again."
-GONE = "The resource was deleted in the meantime: run again."
+PROTECTED = "The instance has delete protection enabled. Disable the protection (`exo compute instance update NAME --protection=false`) and run again."
+GONE = "The resource was deleted during this run. Run again."
 # By the reason of an operation that failed.
 REASONS = {
     "busy": "Another operation on this resource is still running: run again.",
@@ -55,7 +55,7 @@ def _remedy(operation, status, text, headers, settings, now):
         if skew is not None and abs(skew) > CLOCK_SKEW:
             way = "ahead of" if skew > 0 else "behind"
             return f"The local clock is {abs(skew):.0f} s {way} the server clock, which invalidates signed requests: synchronise the clock."
-        return f"Check the API key (from {settings.origin('key')}) and its secret, and that the key's role permits {operation}."
+        return f"Check the API key (from {settings.origin('key')}) and its secret, and make sure the key's role permits {operation}."
     if status == 404:
         named = operation.startswith(("get-", "update-", "start-", "delete-", "attach-"))
         return GONE if named else f"Check the endpoint {settings.endpoint}."
@@ -79,7 +79,7 @@ def from_operation(operation, answer, text):
         reason, f"Contact Exoscale support and quote operation ID {answer.get('id')}."
     )
     if state == "timeout":
-        remedy = "The operation timed out at Exoscale: run again to check the result."
+        remedy = "The operation timed out on the Exoscale side. Run again to check the result."
     code = ", ".join(filter(None, (state, reason)))
     # What took too long may still come to an end.
     return ExoscaleError(operation, text or "no reason given", remedy, code, outcome_unknown=state == "timeout")

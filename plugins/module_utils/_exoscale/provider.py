@@ -126,7 +126,7 @@ class ExoscaleProvider(provider.Provider):
         sizes = {group: len({*self._catalogue.members(group)} - going) for group in coming}
         return [
             f"{', '.join(names)}: anti-affinity group {group} would have {sizes[group] + len(names)} machines ({sizes[group]} existing), "
-            f"but Exoscale allows at most {LARGEST_GROUP}: assign fewer machines to this group"
+            f"but Exoscale allows at most {LARGEST_GROUP}. Assign fewer machines to this group"
             for group, names in coming.items()
             if sizes[group] + len(names) > LARGEST_GROUP
         ]

@@ -125,7 +125,7 @@ class Resolver(Lookup):
             # Each run would make it again, and none would remove it.
             self.problem(
                 name,
-                f"zone {zone} is not listed in `zones`, so later runs would not find the machine: add the zone to `zones`",
+                f"zone {zone} is not listed in `zones`, so later runs would not find the machine. Add the zone to `zones`",
             )
         self._check_offering(wish, offering, zone)
         template = self._template(wish, zone, key_pair)
@@ -184,7 +184,7 @@ class Resolver(Lookup):
         elif offering.get("authorized") is False:
             self.problem(
                 wish["name"],
-                f"offering {offering['name']} is not enabled for your organisation: ask Exoscale support to enable it. "
+                f"offering {offering['name']} is not enabled for your organisation. Ask Exoscale support to enable the offering. "
                 f"{_offer(usable, wish['least_memory'])}",
             )
         elif memory is not None and memory < wish["least_memory"]:
@@ -227,8 +227,8 @@ class Resolver(Lookup):
         if len(encoded) > USER_DATA_LIMIT:
             self.problem(
                 wish["name"],
-                f"user_data is {len(encoded)} bytes after compression and encoding, which exceeds Exoscale's {USER_DATA_LIMIT}-byte limit: "
-                "shorten it",
+                f"user_data is {len(encoded)} bytes after compression and encoding, which exceeds Exoscale's {USER_DATA_LIMIT}-byte limit. "
+                "Shorten user_data",
             )
         return encoded
 

@@ -70,7 +70,7 @@ class Block(NamedTuple):
 def check_block_name(name: str) -> None:
     if not re.fullmatch(BLOCK_NAME, name):
         raise HostsError(
-            f"block: {name!r} is not a valid block name: use up to 63 letters, digits, '.', '_' or '-', starting with a letter or digit"
+            f"block: {name!r} is not a valid block name. Use up to 63 letters, digits, '.', '_' or '-', starting with a letter or digit"
         )
 
 

@@ -88,7 +88,7 @@ def make_plan(content: bytes, request: Request) -> Plan:
         held = [line.rstrip(b"\r") for line in lines[block.first + 1 : block.last]]
         if block.name and ours and held == new[1:-1]:
             warnings.append(
-                f"{block} has identical entries, so any run that changes an address will fail. {_former(block)}"
+                f"{block} has the same entries as this cluster's block, so any run that changes an address will fail. {_former(block)}"
             )
     released = _rewrite_outside(lines, request, ours, others, warnings)
     warnings.extend(_used_again(lines, request, before, others))
@@ -258,7 +258,7 @@ def _rewrite_outside(
     if own and request.is_among():
         warnings.append(
             f"{shown(own)}: a daemon that binds to this name will be unreachable from other machines. Add the "
-            "name to the machine's entry (hosts_aliases) and set loopback=release, or remove it from that line"
+            "name to the machine's entry (hosts_aliases) and set loopback=release, or remove the name from that line"
         )
     return released
 
@@ -286,7 +286,7 @@ def _used_again(lines: list[bytes | None], request: Request, before: set[str], b
                 told = " ".join(map(to_text, names))
                 found.append(f"{place} maps {told} to {address}, which now belongs to {fresh[address][0]}")
     if found:
-        yield f"{shown(found)}. If the line refers to a different machine, remove it"
+        yield f"{shown(found)}. If the line refers to a different machine, remove the line"
 
 
 def _label(name: bytes) -> bytes:
@@ -305,7 +305,7 @@ def _former(block: Block) -> str:
 def _way_out(address: str, around: Block | None) -> str:
     """What to do about names of ours that stand elsewhere."""
     if around and around.name:
-        return f" in the block {around.name!r} (remove the names from one of the two blocks; release does not modify other blocks)"
+        return f" in the block {around.name!r} (remove the names from one of the two blocks; the release setting does not modify other blocks)"
     if is_loopback(address):
         return ", so a daemon would accept only local connections (set loopback=release to remove the names from that line)"
     if around and around.label == PROXMOX:

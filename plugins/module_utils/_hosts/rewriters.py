@@ -60,7 +60,7 @@ def warnings(content: bytes, path: str, hosts: str, loopback: str, root: str = "
         os.path.join(root, "etc/.pve-ignore.hosts")
     ):
         yield (
-            f"Proxmox rewrites its section of {hosts} every time this container starts, which restores the entry for the machine's own name; "
+            f"Proxmox rewrites its section of {hosts} every time this container starts, restoring the entry for the machine's own name; "
             "create /etc/.pve-ignore.hosts to prevent this"
         )
     value, origin = manage_etc_hosts(root) or (None, "")
@@ -69,10 +69,10 @@ def warnings(content: bytes, path: str, hosts: str, loopback: str, root: str = "
         if value == "localhost":
             undone = "map the machine's own name to a loopback address again"
         # The files of /etc/cloud are outranked by all others.
-        place = "there or in" if origin.startswith(os.path.join(root, "etc/")) else "in"
+        place = "in that file or in" if origin.startswith(os.path.join(root, "etc/")) else "in"
         yield (
-            f"cloud-init will {undone} on the next boot because {origin} sets manage_etc_hosts: {value}; "
-            f"set manage_etc_hosts: false {place} the machine's user data"
+            f"cloud-init will {undone} on the next boot because {origin} sets manage_etc_hosts: {value}. "
+            f"Set manage_etc_hosts: false {place} the machine's user data"
         )
 
 

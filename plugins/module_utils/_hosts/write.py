@@ -36,7 +36,7 @@ class ChangedError(HostsError):
     """The file no longer holds what it is to be changed from."""
 
     def __init__(self, path: str) -> None:
-        super().__init__(f"{path} keeps being modified by other programs. Their changes have been preserved; try again")
+        super().__init__(f"other programs keep modifying {path}. Their changes have been preserved; try again")
 
 
 def has_address(address: str) -> bool:
@@ -64,7 +64,7 @@ def is_among(
 def resolve(path: str) -> str:
     """Return the absolute path, behind symbolic links, of the regular file to edit, or raise HostsError."""
     if not path or "\0" in path:
-        raise HostsError(f"path: {path!r} is not a valid path: omit the option to use /etc/hosts")
+        raise HostsError(f"path: {path!r} is not a valid path. Omit the option to use /etc/hosts")
     target = os.path.realpath(path)
     if os.path.islink(path) and not os.path.exists(target):
         raise HostsError(f"{path} is a broken symbolic link to {os.readlink(path)}")

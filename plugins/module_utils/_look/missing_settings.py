@@ -23,7 +23,7 @@ def unsaid(path: str, form: str, name: str, meaning: str, value: str) -> str:
     written = written.format(name.upper() if form == "mesos" else name)
     with open(path, "rb") as stream:
         lines = [str(number) for number, line in enumerate(stream, 1) if written.encode() in line]
-    odd = f" It appears on line {lines[-1]}, but in a form that is ignored." if lines else ""
+    odd = f" The setting appears on line {lines[-1]}, but in a form that is ignored." if lines else ""
     return f"{path} does not specify {meaning}: {reader} cannot find {written} in it.{odd} Set {written}{place} to {value} and try again."
 
 
@@ -41,7 +41,7 @@ def lost_mark(params: dict, settings: dict) -> list[str]:
     if not found[SECURED[-1]] and not [text for text in found.values() if text.startswith("/etc/aurora-cluster/")]:
         return []
     return [
-        f"{path} is missing the comment that records how the cluster is secured. Copy it from the settings file of another daemon in the cluster "
+        f"{path} is missing the comment that records how the cluster is secured. Copy the comment from the settings file of another daemon in the cluster "
         f"and try again. For the secrets in this inventory, the comment is: # Security: {wanted[0]}"
     ]
 
@@ -53,7 +53,7 @@ def left_unsaid(params: dict, settings: dict) -> list[str]:
     for name in (params["state"] or {"settings": []})["settings"][:1]:
         if settings.get(name) == "":
             anew = " and ".join(params["state"]["directories"][:1])
-            value = f"the directory that holds the daemon's data (or {anew} if it has never stored any)"
+            value = f"the directory that holds the daemon's data (or {anew} if the daemon has never stored data)"
             found.append(unsaid(path, form, name, "the data directory", value))
     name = COMPONENTS[params["component"]].quorum_setting
     number = settings.get(name)
@@ -73,6 +73,6 @@ def without_settings(params: dict, seen: dict) -> list[str]:
         return []
     path = params["settings"]["path"]
     return [
-        f"{path} is missing, but {unit} still exists, so its data directory is unknown. Restore the file, or at least the data directory "
+        f"{path} is missing, but {unit} still exists, so the daemon's data directory is unknown. Restore the file, or at least the data directory "
         f"setting. To start with no data instead, also remove {look.UNITS}/{unit}. Then try again."
     ]

@@ -52,7 +52,7 @@ def fetch(client, zones, tags, states, warn):
         machines += wanted
     if extras.refused:
         warn(
-            f"Machine details such as private addresses and the login user may be missing because the API rejected {', '.join(sorted(extras.refused))}. "
+            f"The API rejected {', '.join(sorted(extras.refused))}, so machine details such as private addresses and the login user may be missing. "
             f"{next(iter(extras.refused.values()))}"
         )
     return machines

@@ -57,5 +57,7 @@ def growing(seen: dict) -> list[str]:
         if item.get("additive") and only_grows(deployed, wanted, name) and not only_grows(wanted, deployed, name):
             before = _pairs(deployed)
             more = sorted(pair for pair, value in _pairs(wanted).items() if before.get(pair) != value)
-            found.append(f"{item.get('what', name)} will be extended ({', '.join(more)}) while its tasks keep running")
+            found.append(
+                f"{item.get('what', name)} will be extended ({', '.join(more)}) while the agent's tasks keep running"
+            )
     return found

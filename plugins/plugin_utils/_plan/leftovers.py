@@ -53,8 +53,8 @@ def orphans(looks: dict[str, dict[str, dict]], groups: dict[str, list[str]]) -> 
         )
     elif anew("zookeeper") and (hosts := _look_for(groups["zookeeper"], looks)):
         what = (
-            f"{', '.join(hosts)}: these machines use the ZooKeeper on {', '.join(groups['zookeeper'])}, which lost all its data. "
-            "ZooKeeper will start empty, so any jobs that an embedded scheduler stored in it are also lost."
+            f"{', '.join(hosts)}: these machines use the ZooKeeper ensemble on {', '.join(groups['zookeeper'])}, which lost all its data. "
+            "ZooKeeper will start empty, so any jobs that an embedded scheduler stored in ZooKeeper are also lost."
         )
     else:
         return ""

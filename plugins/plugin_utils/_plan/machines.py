@@ -116,7 +116,7 @@ def outages(hosts: Iterable[str], groups: Mapping[str, list[str]]) -> list[str]:
             found.setdefault(join_names(group), []).append(component)
     accept = "To accept the outage, add -e update_machines_outage=true."
     told = [
-        f"{host} is the only Mesos agent. If it reboots, its tasks will be down until it is back up. {accept}"
+        f"{host} is the only Mesos agent. If the machine reboots, its tasks will be down until the reboot completes. {accept}"
         for host in alone
     ]
     if found:

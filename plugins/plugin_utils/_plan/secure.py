@@ -52,12 +52,12 @@ def obstacle(marks: Collection[Mark], level: str, secrets: str, directory: str) 
     if LEVELS.index(level) < LEVELS.index(highest):
         return (
             f"Cannot lower aurora_cluster_security from {highest} to {level}: this would expose a cluster that relies on that protection. "
-            f"Set it back to {highest}."
+            f"Set the variable back to {highest}."
         )
     if [mark for mark in marks if mark.step and mark.level != level]:
         return (
             f"The switch to {highest} is incomplete, and the members that have already switched do not accept {level} yet. "
-            f"Set aurora_cluster_security to {highest}, run this again, and then change it to {level}."
+            f"Set aurora_cluster_security to {highest}, run this again, and then change the variable to {level}."
         )
     there = wanted(level, secrets)
     if [mark for mark in marks if mark.authority not in (None, there.authority)]:
@@ -88,7 +88,7 @@ def unsettled(marks: Collection[Mark], level: str) -> str:
 def ending(differs: Mapping[str, str], directory: str) -> list[str]:
     """Return a message for each changed file of an agent that would end its running tasks."""
     return [
-        f"Running tasks use {path} to authenticate with their agent and would be killed, because {directory}/{name} differs from it. "
+        f"{directory}/{name} differs from {path}, which running tasks use to authenticate with their agent, so those tasks would be killed. "
         f"Copy the file from the agent to {directory}/{name}. If the change is intended, add -e rotate_over_tasks=true; Aurora will restart the tasks."
         for path, name in ((EXECUTORS, "executors"), (AUTHORITY, "ca.crt"))
         if differs.get(path) == "content"

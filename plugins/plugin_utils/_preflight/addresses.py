@@ -89,7 +89,7 @@ def spare_addresses(variables, name, addresses):
 
 def address_problems(name, value, alone, former=False):
     if isinstance(value, Unresolved):
-        yield f"cannot evaluate {name} ({value.reason}): set it to the machine's address"
+        yield f"cannot evaluate {name} ({value.reason}): set the variable to the machine's address"
     elif not value and former:
         yield "no address is configured: rename the obsolete variable ansible_ssh_host to ansible_host"
     elif not value:

@@ -43,7 +43,7 @@ def check_passed_over(hosts: Mapping[str, Mapping], groups: Mapping[str, list[st
                     if wanted := meant(str(name), names, variable == PLUG_INS):
                         more = " (put plugin settings in zookeeper_java_options as -Dzookeeper.NAME=VALUE)"
                         problems.add(
-                            f"{variable}: {name} has no effect: did you mean {wanted}?{more if variable == PLUG_INS else ''}",
+                            f"{variable}: {name} has no effect. Did you mean {wanted}?{more if variable == PLUG_INS else ''}",
                             host,
                         )
 
@@ -54,7 +54,7 @@ def check_reconfiguration(hosts: Mapping[str, Mapping], groups: Mapping[str, lis
         options = hosts[host].get("zookeeper_options")
         if isinstance(options, Mapping) and boolean(options.get("reconfigEnabled", False), strict=False):
             problems.add(
-                "zookeeper_options: reconfigEnabled prevents ZooKeeper from starting, because it would try to rewrite its own configuration: remove it, and "
-                "use aurora.cluster.resize to add or remove members",
+                "zookeeper_options: reconfigEnabled prevents ZooKeeper from starting, because the server would try to rewrite its own configuration. "
+                "Remove the option, and use aurora.cluster.resize to add or remove members",
                 host,
             )

@@ -62,7 +62,7 @@ def _problems(resources: Mapping[object, object]) -> Iterator[str]:
         if meant and alike and word not in RESOURCES and meant not in known:
             yield (
                 f"{name} is not a standard Mesos resource, so '{meant}' would default to the machine's full capacity: "
-                f"rename it to {str(name).replace(word, meant)}, or set {meant} as well"
+                f"rename the resource to {str(name).replace(word, meant)}, or set {meant} as well"
             )
         for first, last in ranges(value) if str(value).startswith("[") else ():
             if first > last:
@@ -96,7 +96,7 @@ def check_offered(
         told = amount(resources, name)
         if there is not None and told > there:
             warnings.add(
-                f"mesos_slave_resources: {name} is {told:.15g}, but the machine has only {there} MiB of {what}, so it would be overcommitted: set "
+                f"mesos_slave_resources: {name} is {told:.15g}, but the machine has only {there} MiB of {what}, so the agent would be overcommitted: set "
                 "a lower value",
                 host,
             )

@@ -114,7 +114,7 @@ def check_sources(hosts, groups, known, problems):
                 problems.add(text, host)
         except OSError as error:
             problems.add(
-                f"cannot read {error.filename}, an installation source for {prefix} ({error.strerror}): make it readable",
+                f"cannot read the {prefix} installation source {error.filename} ({error.strerror}): check its permissions",
                 host,
             )
 

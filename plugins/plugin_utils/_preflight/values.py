@@ -58,7 +58,7 @@ def type_problems(name, value, option, secret=False):
     secret = secret or option.get("no_log", False)
     fits, wanted = TYPES[option.get("type", "str")]
     if value is None and wanted:
-        yield f"{name}: missing value: specify one, or remove the entry"
+        yield f"{name} has no value: specify one, or remove the entry"
     elif not fits(value) or (secret and wanted == "a string" and not isinstance(value, str)):
         quotes = (
             " (put it in quotes)"

@@ -209,7 +209,9 @@ def check_isolators(hosts, groups, problems):
         distribution = _mesos.chosen(hosts[host])
         for name in ",".join(map(str, isolation if isinstance(isolation, list) else ())).split(","):
             if name in distribution.fewer_isolators:
-                problems.add(f"mesos_slave_isolation: {distribution.title} is built without {name!r}: remove it", host)
+                problems.add(
+                    f"mesos_slave_isolation: {distribution.title} is built without {name!r}. Remove this isolator", host
+                )
             elif name and name not in ISOLATOR_NAMES:
                 problems.add(
                     f"mesos_slave_isolation: {name!r} is not a known Mesos isolator{did_you_mean(name, ISOLATOR_NAMES)} "
@@ -225,7 +227,7 @@ def flag_problems(known, daemon, flag, distribution=_mesos.DISTRIBUTIONS[_mesos.
     flags = known.flags.get(daemon)
     if daemon in ("mesos_master", "mesos_slave"):
         if flag in distribution.fewer_flags:
-            yield f"{flag!r} cannot be used with {distribution.title}, because {distribution.fewer_flags[flag]}: remove it"
+            yield f"{flag!r} cannot be used with {distribution.title} because {distribution.fewer_flags[flag]}. Remove the flag"
             return
         flags = flags | distribution.more_flags
     if flags is None or flag in flags:
@@ -233,7 +235,7 @@ def flag_problems(known, daemon, flag, distribution=_mesos.DISTRIBUTIONS[_mesos.
     bare = re.sub(r"^(no-|no_)", "", flag.split("=")[0].lstrip("-")).lower().replace("-", "_").removeprefix("mesos_")
     if bare in flags:
         value = ": false" if flag.lstrip("-").startswith("no-") else ""
-        yield f"{flag!r} is not a plain flag name: use '{bare}{value}'"
+        yield f"{flag!r} is not in the expected format: use '{bare}{value}'"
     else:
         yield (
             f"{flag!r} is not a known flag for this daemon{did_you_mean(flag, flags)} "

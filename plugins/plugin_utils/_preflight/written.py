@@ -106,9 +106,13 @@ def check_attributes(hosts: Mapping[str, Mapping], groups: Mapping[str, list[str
         attributes = hosts[host].get("mesos_slave_attributes")
         for name, text in attributes.items() if isinstance(attributes, Mapping) else ():
             if isinstance(text, str) and not text.startswith("[") and (read := read_by_mesos(text)) != text:
-                remedy = "remove the spaces" if " " in text else f"prefix it with a letter, as in {str(name)[0]}{text}"
+                remedy = (
+                    "remove the spaces"
+                    if " " in text
+                    else f"prefix the value with a letter, as in {str(name)[0]}{text}"
+                )
                 warnings.add(
-                    f"mesos_slave_attributes: {name} is {str(text)!r}, which Mesos reads as {read}, so job constraints match only that value: {remedy}",
+                    f"mesos_slave_attributes: {name} is {str(text)!r}, which Mesos reads as {read}, so job constraints match only {read}: {remedy}",
                     host,
                 )
 
@@ -117,7 +121,7 @@ def _problems(place: str, value: object, name: object, same: Same) -> Iterator[s
     if isinstance(value, Mapping):
         for key, item in value.items():
             if isinstance(key, bool):
-                yield f"{place}: Ansible reads a key (yes, no, on or off) as the boolean {str(key).lower()}: put it in quotes"
+                yield f"{place}: Ansible reads a key (yes, no, on or off) as the boolean {str(key).lower()}. Put the key in quotes"
             else:
                 yield from _problems(f"{place}: a key", key, None, _same_setting)
                 yield from _problems(f"{place}: {key}", item, key, same)

@@ -33,8 +33,8 @@
     - name: Fail if the directory was not created by this collection
       ansible.builtin.fail:
         msg: >-
-          {{ _common_archive_directory }} already exists and was not created by this collection. Move it aside, or set {{ _common_component }}_archive_directory
-          to a different path
+          {{ _common_archive_directory }} already exists and was not created by this collection. Move the directory aside, or set
+          {{ _common_component }}_archive_directory to a different path
       when:
         - _common_unpacked.results[1].stat.isdir | default(false)
         - not _common_unpacked.results[2].stat.exists
@@ -45,7 +45,7 @@
         - not ansible_check_mode
         - not _common_unpacked.results[0].stat.exists
 
-    - name: "Switch to the archive: {{ _common_archive_url | basename }}"
+    - name: "Activate the unpacked archive: {{ _common_archive_url | basename }}"
       ansible.builtin.include_tasks: _archive_link.yml
       when:
         - not ansible_check_mode
@@ -54,7 +54,7 @@
     - name: "Report the installation failure: {{ _common_archive_url | basename }}"
       ansible.builtin.fail:
         msg: >-
-          {{ inventory_hostname }}: {{ _common_component }}: failed to unpack {{ _common_archive_url | regex_replace('://[^/@]*@', '://') }}
+          {{ inventory_hostname }}: failed to unpack the {{ _common_component }} archive {{ _common_archive_url | regex_replace('://[^/@]*@', '://') }}
           ({{ _common_component }}_archive_url, {{ _common_component }}_archive_checksum) to {{ _common_archive_directory }}:
           {{ ansible_failed_result.msg | default(ansible_failed_result) }}.
           Check that {{ _common_component }}_archive_url points to the archive and that the checksum matches.

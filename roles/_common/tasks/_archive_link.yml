@@ -6,7 +6,7 @@
   changed_when: true
   when: _common_unpacked.results[1].stat.isdir | default(false)
 
-- name: "Link the archive directory: {{ _common_place }}"
+- name: "Symlink the archive directory to {{ _common_place }}"
   ansible.builtin.file:
     src: "{{ _common_place }}"
     dest: "{{ _common_archive_directory }}"

@@ -2,7 +2,7 @@
 - name: "Report the installation failure: {{ _common_package_name }}"
   ansible.builtin.fail:
     msg: >-
-      {{ inventory_hostname }}: {{ _common_component }}: failed to install {{ _common_package_name }} {{ _common_package_version }}
+      {{ inventory_hostname }}: failed to install the {{ _common_component }} package {{ _common_package_name }} {{ _common_package_version }}
       ({{ _common_component }}_package_name, {{ _common_component }}_package_version) from
       {{ _common_package_source | string | regex_replace('://[^/@]*@', '://') if _common_package_source else 'the configured apt sources' }}:
       {{ ansible_failed_result.msg | default(ansible_failed_result) }}.

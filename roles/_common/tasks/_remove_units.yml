@@ -1,5 +1,5 @@
 ---
-- name: "Remove the units for {{ _common_about.title }}"
+- name: "Remove the systemd units for {{ _common_about.title }}"
   ansible.builtin.file:
     path: /etc/systemd/system/{{ item }}
     state: absent

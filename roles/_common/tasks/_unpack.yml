@@ -20,7 +20,7 @@
     group: root
     extra_opts: [--strip-components=1]
 
-- name: "Link the Mesos daemons into sbin: {{ _common_place }}"
+- name: "Symlink the Mesos daemons into sbin: {{ _common_place }}"
   ansible.builtin.shell:
     cmd: |
       mkdir -p sbin

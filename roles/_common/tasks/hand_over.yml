@@ -1,6 +1,6 @@
 ---
 # Runs on all members at the same time, while they are stopped. All members get the same copy of the state. None keeps its old data.
-- name: "Create a directory on the controller for the state: {{ _common_component }}"
+- name: "Create a staging directory on the controller: {{ _common_component }}"
   ansible.builtin.tempfile:
     state: directory
     prefix: aurora-cluster-

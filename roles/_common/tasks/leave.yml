@@ -12,7 +12,7 @@
   loop: "{{ ansible_facts[_common_fact].directories }}"
   loop_control: {loop_var: _common_directory_with_state}
 
-- name: "Remove the units for {{ _common_about.title }}"
+- name: "Remove the systemd units for {{ _common_about.title }}"
   ansible.builtin.import_tasks: _remove_units.yml
 
 # A unit of Mesos' package that other components need there is masked, as on any machine that is no member.
@@ -24,7 +24,7 @@
   loop: "{{ _common_unwanted_mesos_units | intersect(_common_about.daemons | map(attribute='unit')) }}"
 
 # Last, because they are what tells the next run that it has to go on here if this one is cut off.
-- name: "Remove the settings for {{ _common_about.title }}"
+- name: "Remove the configuration for {{ _common_about.title }}"
   ansible.builtin.file:
     path: "{{ item }}"
     state: absent

@@ -1,6 +1,6 @@
 ---
 # Right before a member is taken away or a new one joins. All members are asked, those outside --limit too.
-- name: "Check that a majority is healthy without {{ inventory_hostname }}"
+- name: "Check that the ensemble can maintain quorum without {{ inventory_hostname }}"
   aurora.cluster.component_health:
     daemon: "{{ _common_component }}"
     members: "{{ _common_others | aurora.cluster.members(hostvars, _common_component) }}"

@@ -7,5 +7,5 @@
 - name: "Stop and disable {{ _common_about.title }}"
   ansible.builtin.import_tasks: _stop.yml
 
-- name: "Remove the units for {{ _common_about.title }}"
+- name: "Remove the systemd units for {{ _common_about.title }}"
   ansible.builtin.import_tasks: _remove_units.yml

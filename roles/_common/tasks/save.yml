@@ -3,7 +3,7 @@
 # after a power cut.
 - name: "Save the state: {{ _common_component }}"
   block:
-    - name: "Pack a copy of the state: {{ _common_component }}"
+    - name: "Archive a copy of the state: {{ _common_component }}"
       ansible.builtin.shell:
         cmd: |
           set -eu
@@ -32,7 +32,7 @@
         unit: "{{ _common_seen.daemons | first }}"
       changed_when: false # nothing of it stays
 
-    - name: "Fetch the packed state: {{ _common_component }}"
+    - name: "Fetch the state archive: {{ _common_component }}"
       ansible.builtin.fetch:
         src: /root/.aurora-cluster-{{ _common_component }}/{{ index }}.tar.gz
         dest: "{{ _common_saved_in }}/{{ _common_component }}-{{ index }}.tar.gz"
@@ -49,7 +49,7 @@
       vars:
         __failed: "{{ ansible_failed_result.results | default([ansible_failed_result]) | selectattr('failed', 'defined') | selectattr('failed') | first }}"
   always:
-    - name: "Remove the packed state: {{ _common_component }}"
+    - name: "Remove the state archive from the machine: {{ _common_component }}"
       ansible.builtin.file:
         path: /root/.aurora-cluster-{{ _common_component }}
         state: absent

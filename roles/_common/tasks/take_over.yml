@@ -1,13 +1,13 @@
 ---
 # Begins with what playbooks/_save.yml has saved, of this member or another. Its daemon stands still. Nothing is deleted, and what it had stays in its place
 # until all that comes instead is on the disk: a run may be cut off, and the disk may be full.
-- name: "Remove the leftovers of an interrupted run: {{ _common_component }}"
+- name: "Clean up after any interrupted run: {{ _common_component }}"
   ansible.builtin.file:
     path: "{{ item }}/replaced-by"
     state: absent
   loop: "{{ _common_seen.directories }}"
 
-- name: "Create the directories: {{ _common_component }}"
+- name: "Create the staging directories: {{ _common_component }}"
   ansible.builtin.file:
     path: "{{ item }}/replaced-by"
     state: directory
@@ -21,7 +21,7 @@
   loop: "{{ _common_seen.directories }}"
   loop_control: {index_var: index}
 
-- name: "Replace the state with the saved one: {{ _common_component }}"
+- name: "Replace the current state with the saved state: {{ _common_component }}"
   ansible.builtin.include_tasks: _put_aside.yml
   loop: "{{ _common_seen.directories }}"
   loop_control: {loop_var: _common_directory_with_state}

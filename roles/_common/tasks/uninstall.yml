@@ -1,6 +1,6 @@
 ---
 # Its programs stay: other components may run with them (playbooks/reset.yml removes them).
-- name: "Remove the settings and units for {{ _common_about.title }}"
+- name: "Remove the configuration and systemd units for {{ _common_about.title }}"
   aurora.cluster.component_files:
     role: "{{ _common_about.component }}"
     state: absent

@@ -1,7 +1,7 @@
 ---
 # Daemons close what they make themselves. This is for nodes from a time before the cluster was secured, and, with the administrator's password, for
 # those from a time of other passwords. That password stays on the machine of the server.
-- name: "Restrict znode access to the cluster: {{ _common_znodes.values() | flatten | join(', ') }}"
+- name: "Protect the cluster's znodes with ACLs: {{ _common_znodes.values() | flatten | join(', ') }}"
   aurora.cluster.zookeeper_acl:
     servers: "{{ ([inventory_hostname] if _common_znodes_administrator else groups['zookeeper']) | aurora.cluster.zk_endpoints(hostvars) }}"
     nodes: "{{ _common_znodes }}"

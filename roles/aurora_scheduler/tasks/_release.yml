@@ -1,5 +1,5 @@
 ---
-- name: Download the Aurora scheduler package to the controller, release {{ aurora_scheduler_release }}
+- name: "Download the Aurora scheduler package to the controller: release {{ aurora_scheduler_release }}"
   aurora.cluster.scheduler_release:
     release: "{{ aurora_scheduler_release }}"
     url: "{{ aurora_scheduler_release_url }}"

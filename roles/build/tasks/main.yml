@@ -2,14 +2,14 @@
 - name: Check that the archive directory is set
   ansible.builtin.fail:
     msg: >-
-      Nothing has been built. aurora_cluster_builds is not set. In the inventory group "all", set it to the directory on the controller where the archives
-      should be stored, for example next to the inventory.
+      Nothing has been built. aurora_cluster_builds is not set. In the inventory group "all", set the variable to the directory on the controller where the
+      archives should be stored, for example next to the inventory.
   when: aurora_cluster_builds | default('') | length == 0
 
 - name: Check that the build command is a string
   ansible.builtin.fail:
     msg: >-
-      Nothing has been built. build_command must be a string, but Ansible parsed it as a boolean ({{ build_command | string | lower }}). Put it in quotes, for
+      Nothing has been built. build_command must be a string, but Ansible parsed it as a boolean ({{ build_command | string | lower }}). Quote the value, for
       example "true".
   when: build_command is boolean
 
@@ -66,7 +66,7 @@
       loop: "{{ __build_found.results }}"
       loop_control: {label: "{{ item.files[0].path }}"}
 
-    - name: Verify that the archives contain the expected programs
+    - name: Verify that the archives contain the expected executables
       ansible.builtin.fail:
         msg: |-
           {{ inventory_hostname }}: these archives from {{ build_checkout }} do not have the expected layout, so the roles will keep using the
@@ -77,7 +77,7 @@
         __build_problems: "{{ aurora_cluster_builds | aurora.cluster.build_problems(__build_kept) }}"
       when: __build_problems | length > 0
 
-    - name: Record the archives for the roles
+    - name: Update the archive index used by the roles
       ansible.builtin.copy:
         dest: "{{ __build_index }}"
         content: "{{ aurora_cluster_builds | aurora.cluster.builds | combine(__build_kept) | to_nice_json }}\n"

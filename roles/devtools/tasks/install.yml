@@ -7,7 +7,7 @@
     _common_component: devtools
 
 # Links of an archive would hide the commands of a package.
-- name: Remove command links left by an archive installation
+- name: Remove symlinks left by an archive installation
   ansible.builtin.command:
     argv: [find, /usr/local/bin, -maxdepth, "1", -lname, "{{ devtools_archive_directory }}/*", -print, -delete]
   register: __devtools_unlinked
@@ -22,7 +22,7 @@
   register: __devtools_admin
   when: devtools_install_method == 'archive' and not ansible_check_mode
 
-- name: Link the archive's commands into /usr/local/bin
+- name: Symlink the archive's executables into /usr/local/bin
   ansible.builtin.file:
     src: "{{ devtools_archive_directory }}/bin/{{ item.value }}"
     dest: /usr/local/bin/{{ item.key }}

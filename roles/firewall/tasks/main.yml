@@ -1,5 +1,5 @@
 ---
-- name: Read the controller's address
+- name: Determine the controller's IP address
   ansible.builtin.command:
     argv: [printenv, SSH_CONNECTION]
   become: false # root's environment does not have it
@@ -11,8 +11,9 @@
 - name: Refuse rules that would lock the controller out
   ansible.builtin.fail:
     msg: >-
-      {{ inventory_hostname }}: the firewall was not changed because the new rules would lock out the controller. It connects from {{ __controller }}, which is
-      neither a cluster machine nor in firewall_admin_cidrs ({{ __firewall_admins | join(', ') or 'empty' }}). Add the address to firewall_admin_cidrs.
+      {{ inventory_hostname }}: the firewall was not changed because the new rules would lock out the controller. The controller connects from
+      {{ __controller }}, which is neither a cluster machine nor in firewall_admin_cidrs ({{ __firewall_admins | join(', ') or 'empty' }}). Add the address to
+      firewall_admin_cidrs.
   vars:
     __controller: "{{ __firewall_connection.stdout.split() | first | default('') }}"
   when: __controller | length > 0 and not __firewall_allowed | aurora.cluster.allows(__controller)
@@ -25,7 +26,7 @@
   failed_when: false # nftables may not be there yet
   check_mode: false
 
-- name: Compare the rules
+- name: Check whether the rules need updating
   ansible.builtin.copy:
     content: "{{ lookup('ansible.builtin.template', 'firewall.nft.j2') }}"
     dest: "{{ __firewall_rules }}"

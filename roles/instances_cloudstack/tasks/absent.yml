@@ -3,11 +3,11 @@
 - name: Report that the key pair will be kept
   ansible.builtin.debug:
     msg: >-
-      Keeping key pair {{ instances_cloudstack_key_pair }} in the cloud: cannot verify that it is yours because {{ instances_cloudstack_public_key_file }} does
-      not exist.
+      Keeping key pair {{ instances_cloudstack_key_pair }} in the cloud. Its ownership cannot be verified because {{ instances_cloudstack_public_key_file }}
+      does not exist.
   when: instances_cloudstack_public_key_file | length > 0 and not instances_cloudstack_public_key_file | expanduser is exists
 
-- name: List what would be removed
+- name: List the resources to be destroyed
   aurora.cluster.cloudstack_instances: &removal
     endpoint: "{{ instances_cloudstack_endpoint | default(omit, true) }}"
     key: "{{ instances_cloudstack_key | default(omit, true) }}"
@@ -31,12 +31,12 @@
     that: instances_cloudstack_confirm == instances_cloudstack_cluster
     quiet: true
     fail_msg: >-
-      This would destroy {{ __instances_cloudstack_found.destroyed | join(', ') }} in cluster {{ instances_cloudstack_cluster }}, including the disks. Nothing
+      This would destroy {{ __instances_cloudstack_found.destroyed | join(', ') }} in cluster {{ instances_cloudstack_cluster }}, including all disks. Nothing
       was changed. To confirm, add
       -e instances_cloudstack_confirm={{ instances_cloudstack_cluster }} (in a checkout: make cloud-down CONFIRM={{ instances_cloudstack_cluster }})
   when: __instances_cloudstack_found.destroyed | length > 0 and not ansible_check_mode
 
-- name: Remove the machines and the cluster's other resources in the cloud
+- name: Destroy the machines and the cluster's other cloud resources
   aurora.cluster.cloudstack_instances: *removal
 
 - name: Remove the machines' host keys

@@ -27,7 +27,7 @@
     closed: "{{ __instances_cloudstack_has_group or instances_cloudstack_public_access | length > 0 }}"
     problems: "{{ checks | selectattr('wrong') | map(attribute='text') | list }}"
 
-- name: Create the machines, and remove outdated host keys
+- name: Create the machines and remove stale host keys
   block:
     - name: Create or update the machines in the cloud
       aurora.cluster.cloudstack_instances:
@@ -60,7 +60,7 @@
     - name: Refresh the inventory
       ansible.builtin.meta: refresh_inventory
 
-    - name: Remove stale host keys for these addresses
+    - name: Remove stale host keys for the new machines' addresses
       ansible.builtin.known_hosts:
         path: "{{ instances_cloudstack_known_hosts }}"
         name: "{{ item }}"

@@ -3,11 +3,11 @@
 - name: Report that the SSH key will be kept
   ansible.builtin.debug:
     msg: >-
-      Keeping SSH key {{ instances_exoscale_key_pair }} on Exoscale: cannot verify that it is yours because {{ instances_exoscale_public_key_file }} does not
+      Keeping SSH key {{ instances_exoscale_key_pair }} on Exoscale. Its ownership cannot be verified because {{ instances_exoscale_public_key_file }} does not
       exist.
   when: instances_exoscale_public_key_file | length > 0 and not instances_exoscale_public_key_file | expanduser is exists
 
-- name: List what would be removed
+- name: List the resources to be destroyed
   aurora.cluster.exoscale_instances: &removal
     endpoint: "{{ instances_exoscale_endpoint | default(omit, true) }}"
     key: "{{ instances_exoscale_key | default(omit, true) }}"
@@ -29,13 +29,13 @@
     that: instances_exoscale_confirm == instances_exoscale_cluster
     quiet: true
     fail_msg: >-
-      This would destroy {{ __instances_exoscale_found.destroyed | join(', ') }} in cluster {{ instances_exoscale_cluster }}, including the disks. Nothing was
+      This would destroy {{ __instances_exoscale_found.destroyed | join(', ') }} in cluster {{ instances_exoscale_cluster }}, including all disks. Nothing was
       changed. To confirm, add
       -e instances_exoscale_confirm={{ instances_exoscale_cluster }}
       (in a checkout: make cloud-down CLOUD=inventory/exoscale CONFIRM={{ instances_exoscale_cluster }})
   when: __instances_exoscale_found.destroyed | length > 0 and not ansible_check_mode
 
-- name: Remove the machines and the cluster's other resources from Exoscale
+- name: Destroy the machines and the cluster's other Exoscale resources
   aurora.cluster.exoscale_instances: *removal
 
 - name: Remove the machines' host keys

@@ -26,7 +26,7 @@
         text: "instances_exoscale_admin_cidrs is empty, so the machines would be unreachable. List the networks you connect from, such as 203.0.113.7/32."
     problems: "{{ checks | selectattr('wrong') | map(attribute='text') | list }}"
 
-- name: Create the machines, and remove outdated host keys
+- name: Create the machines and remove stale host keys
   block:
     - name: Create or update the machines on Exoscale
       aurora.cluster.exoscale_instances:
@@ -57,7 +57,7 @@
     - name: Refresh the inventory
       ansible.builtin.meta: refresh_inventory
 
-    - name: Remove stale host keys for these addresses
+    - name: Remove stale host keys for the new machines' addresses
       ansible.builtin.known_hosts:
         path: "{{ instances_exoscale_known_hosts }}"
         name: "{{ item }}"

@@ -3,5 +3,5 @@
   ansible.builtin.apt:
     update_cache: true
 
-- name: Check this computer again
+- name: Rerun the checks on this computer
   ansible.builtin.include_tasks: _check.yml

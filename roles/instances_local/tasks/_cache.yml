@@ -15,7 +15,7 @@
   ansible.builtin.include_tasks: _archives.yml
   when: __instances_local_answer.facts.apt_targets | length == 0
 
-- name: Record the sources
+- name: Determine the apt sources
   ansible.builtin.set_fact:
     __instances_local_sources: >-
       {{ __instances_local_answer.facts.apt_targets | aurora.cluster.local_apt_sources(instances_local_release) }}

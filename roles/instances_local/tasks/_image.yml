@@ -1,5 +1,5 @@
 ---
-- name: "Record the sources: {{ __instances_local_release }}"
+- name: "Determine the apt sources: {{ __instances_local_release }}"
   ansible.builtin.set_fact:
     __instances_local_sources: "{{ __instances_local_answer.facts.apt_targets | aurora.cluster.local_apt_sources(__instances_local_release) }}"
 
@@ -18,6 +18,6 @@
     stdin: "{{ __instances_local_recipe }}"
     creates: "{{ __instances_local_image }}"
 
-- name: "Record the image: {{ __instances_local_release }}"
+- name: "Record the image path: {{ __instances_local_release }}"
   ansible.builtin.set_fact:
     __instances_local_made: "{{ __instances_local_made | combine({__instances_local_release: __instances_local_image}) }}"

@@ -33,7 +33,7 @@
     argv: [ip, link, delete, dev, "{{ __instances_local_bridge }}"]
     removes: /sys/class/net/{{ __instances_local_bridge }}
 
-- name: Remove the directory of the machine set
+- name: Remove the machine set's directory
   ansible.builtin.file:
     path: "{{ instances_local_directory }}"
     state: absent

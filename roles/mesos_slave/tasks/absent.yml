@@ -2,7 +2,7 @@
 - name: Drain and deregister the Mesos agent
   ansible.builtin.import_tasks: leave.yml
 
-- name: Stop the Mesos agent and the observer permanently
+- name: Stop and disable the Mesos agent and the Thermos observer
   ansible.builtin.import_role:
     name: aurora.cluster._common
     tasks_from: retire

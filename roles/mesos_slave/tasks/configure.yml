@@ -1,5 +1,5 @@
 ---
-- name: Check which task isolation the machine supports
+- name: Check which task isolation features the machine supports
   ansible.builtin.import_tasks: cgroups.yml
 
 - name: Configure the Mesos agent

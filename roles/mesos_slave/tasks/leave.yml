@@ -4,7 +4,7 @@
   ansible.builtin.include_tasks: look.yml
   when: "'aurora_cluster_mesos_slave' not in ansible_facts"
 
-- name: Drain the batch
+- name: Drain the agents in this batch
   ansible.builtin.import_tasks: drain.yml
 
 - name: Stop the drained Mesos agent
@@ -13,7 +13,7 @@
     state: stopped
   when: "'mesos-agent.service' in ansible_facts['aurora_cluster_mesos_slave'].units"
 
-- name: Deregister the batch
+- name: Deregister the agents in this batch
   ansible.builtin.import_tasks: deregister.yml
 
 - name: Remove the old agent ID

@@ -91,7 +91,7 @@ def test_names_go_from_the_controller_whatever_the_switch_says(play, etc_hosts):
 def test_names_go_from_the_controller_when_the_inventory_is_empty(play, etc_hosts, machines):
     etc_hosts.write_bytes(BEFORE + block("198.51.100.2\tzk2\n"))
     _counts, said = play("hosts_controller", machines, succeeds=False, hosts_manage_controller=True)
-    assert "hosts_entries: no hosts given: the group is empty or does not exist" in said
+    assert "hosts_entries: no hosts given (the group is empty or does not exist)" in said
     assert etc_hosts.read_bytes() == BEFORE + block("198.51.100.2\tzk2\n")
     counts, _said = play("hosts_absent", machines)
     assert counts == {"localhost": 1}

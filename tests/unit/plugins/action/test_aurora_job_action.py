@@ -45,13 +45,13 @@ def play(tmp_path):
 def test_value_that_yaml_has_changed_is_refused(play):
     said, calls = play("version: '{{ release }}', build: 0123, at: 12:30, debug: yes")
     for text in ("version: 1.10", "build: 0123", "at: 12:30", "debug: yes"):
-        assert f"Ansible reads {text} as " in said
+        assert f"{text.replace(': ', ' is ')}, which Ansible reads as " in said
     assert calls == ""
 
 
 def test_value_without_text_is_refused(play):
     said, calls = play("tag: ~")
-    assert ("bind: tag has no value: use '' for an empty string" in said, calls) == (True, "")
+    assert ("bind: tag has no value. Use '' for an empty string" in said, calls) == (True, "")
 
 
 def test_numbers_that_are_what_was_written_are_taken(play):

@@ -31,7 +31,7 @@ def test_a_list_shorter_than_its_count_is_told(double, read, count, names):
     assert seen.names == names
     short = [warning for warning in seen.warnings if "incomplete" in warning]
     assert short == [
-        f"The listVirtualMachines response is incomplete: the API reported a total of {count} but returned {len(names)} on repeated attempts. "
+        f"The listVirtualMachines response is incomplete: the API reported a total of {count} items but repeatedly returned only {len(names)}. "
         "Run again, and contact your cloud provider if the problem persists."
     ]
 
@@ -142,7 +142,7 @@ def test_a_machine_whose_state_is_not_told_is_listed_with_a_warning(double, read
     listed(double, [{**SAMPLE, "state": state}])
     seen = read(states=states)
     assert seen.names == ["m1"]
-    assert seen.warnings == ["machine 'm1' (a) has an unknown state; adding it to the inventory anyway."]
+    assert seen.warnings == ["machine 'm1' (a) has an unknown state; adding the machine to the inventory anyway."]
 
 
 def test_a_machine_whose_zone_is_not_told_is_listed(double, read):

@@ -379,7 +379,8 @@ def test_cloud_init_is_named_when_it_would_undo_the_work(hosts, tmp_path, value,
     if told:
         assert told.format(hosts=hosts) in found
         assert (
-            f"{tmp_path}/etc/cloud/cloud.cfg sets manage_etc_hosts: {value}; set manage_etc_hosts: false there" in found
+            f"{tmp_path}/etc/cloud/cloud.cfg sets manage_etc_hosts: {value}. Set manage_etc_hosts: false in that file"
+            in found
         )
     else:
         assert found == ""

@@ -75,7 +75,7 @@ def test_a_certificate_that_ends_or_is_not_trusted(authorities, port, monkeypatc
     monkeypatch.setattr(security_report, "credentials", lambda: {"authority": authority})
     found = security_report.doors("mesos_master", "127.0.0.1", port, days)
     assert len(found) == bool(said)
-    assert all(line.startswith(f"the certificate of mesos_master on port {port} {said}") for line in found)
+    assert all(line.startswith(f"the certificate for mesos_master on port {port} {said}") for line in found)
 
 
 def test_an_authority_that_ends_before_what_it_signed(authorities, monkeypatch):

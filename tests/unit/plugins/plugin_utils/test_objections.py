@@ -50,7 +50,7 @@ def test_what_a_package_brought_or_a_variable_says_is_no_loss(tmp_path, files):
         (
             {"mesos-master/?no-switch_user": "", "mesos-master/attributes/rack": "a\n", "mesos-agent/quorum": "1\n"},
             {
-                f"{path}: add it to mesos_master_options, with the file name as the key and the contents as the value."
+                f"{path}: add an entry to mesos_master_options, with the file name as the key and the contents as the value."
                 for path in ("mesos-master/?no-switch_user", "mesos-master/attributes/rack", "mesos-agent/quorum")
             },
         ),

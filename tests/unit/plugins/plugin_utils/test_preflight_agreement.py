@@ -58,7 +58,7 @@ def test_a_quorum_that_gives_spare_members_away(variable, size, quorum, said):
         hosts[host].update({variable: quorum} if quorum else {})
     warnings = Problems(hosts)
     preflight.check_spare_members(hosts, groups, warnings)
-    wanted = f"hosts {', '.join(members)}: {variable} requires {quorum} of {size} members, so the group tolerates {said}: leave it unset"
+    wanted = f"hosts {', '.join(members)}: {variable} requires {quorum} of {size} members, so the group tolerates {said}: leave the variable unset"
     assert warnings.lines() == [wanted] * bool(said)
 
 
@@ -240,7 +240,7 @@ def test_a_name_that_all_members_are_told(variable):
     for host in hosts:
         hosts[host][variable] = "www.example.org"
     (line,) = problems_of(hosts, groups)
-    assert f"duplicate {variable} (www.example.org): set a unique value on each host" in line
+    assert f"have the same {variable} (www.example.org): set a unique value on each host" in line
 
 
 def test_two_daemons_with_one_directory():
@@ -354,7 +354,8 @@ def test_a_quorum_of_none():
     hosts["mesos-master1"]["mesos_master_quorum"] = 0
     (line,) = problems_of(hosts, groups)
     assert (
-        "mesos_master_quorum (0) is not a valid quorum for group mesos_master, which has 1 member: set it to 1" in line
+        "mesos_master_quorum (0) is not a valid quorum for group mesos_master, which has 1 member: set the variable to 1"
+        in line
     )
 
 

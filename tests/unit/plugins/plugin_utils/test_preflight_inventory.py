@@ -42,7 +42,7 @@ def test_a_group_that_others_need(group, needy, instead):
     hosts, groups = cluster(**{group: 0})
     (line,) = problems_of(hosts, groups)
     assert line == (
-        f"group {group} is empty, but is required by {needy}: add a host to it, or set {instead} to use servers outside this inventory"
+        f"group {group} is empty, but is required by {needy}: add a host to the group, or set {instead} to use servers outside this inventory"
     )
     del groups[group]
     assert problems_of(hosts, groups) == [line.replace("empty", "missing")]
@@ -101,7 +101,7 @@ def test_a_group_outside_the_cluster(group, host):
     groups["aurora_cluster"] = [name for name in (*hosts, "old") if name != host]
     hosts["old"] = {"ansible_host": "10.0.0.99"}
     (line,) = problems_of(hosts, groups)
-    assert line == f"group {group}: {host} is not in group aurora_cluster: add {group} to its children"
+    assert line == f"group {group}: {host} is not in group aurora_cluster: add {group} as a child group"
 
 
 def test_a_cluster_whose_top_group_is_missing():
@@ -295,7 +295,7 @@ def test_missing_and_shared_ids():
     missing, shared = problems_of(hosts, groups)
     assert missing.startswith("hosts zookeeper1, zookeeper5: zookeeper_id is not set")
     assert missing.endswith("A server that is already running without zookeeper_id has ID 1")
-    assert shared == "hosts zookeeper2, zookeeper3: duplicate zookeeper_id (2): set a unique ID on each host"
+    assert shared == "hosts zookeeper2, zookeeper3 have the same zookeeper_id (2): set a unique ID on each host"
 
 
 def test_two_components_of_a_host_with_one_port():

@@ -32,7 +32,7 @@ def problems_of(**variables):
 )
 def test_a_misspelt_name(variable, name, wanted):
     (line,) = problems_of(**{variable: {name: 1}})
-    assert line.startswith(f"host a: {variable}: {name} has no effect: did you mean {wanted}?")
+    assert line.startswith(f"host a: {variable}: {name} has no effect. Did you mean {wanted}?")
 
 
 @pytest.mark.parametrize(

@@ -52,7 +52,7 @@ def test_state_where_an_archive_is_unpacked(path, method, refused):
     assert [line.split(" is inside ")[0] for line in problems.lines()] == [
         f"host mesos-master1: mesos_master_work_dir ({path})"
     ] * refused
-    assert all(line.endswith("The plan playbook will then explain how to move the data") for line in problems.lines())
+    assert all(line.endswith("aurora.cluster.plan will then explain how to move the data") for line in problems.lines())
 
 
 @pytest.mark.parametrize(
@@ -179,7 +179,7 @@ def test_a_name_that_another_member_has_by_default():
     hosts, groups = cluster(mesos_slave=2)
     hosts["mesos-slave1"]["mesos_slave_hostname"] = "mesos-slave2"
     (line,) = problems_of(hosts, groups)
-    assert line.startswith("hosts mesos-slave1, mesos-slave2: duplicate mesos_slave_hostname (mesos-slave2)")
+    assert line.startswith("hosts mesos-slave1, mesos-slave2 have the same mesos_slave_hostname (mesos-slave2)")
 
 
 @pytest.mark.parametrize(

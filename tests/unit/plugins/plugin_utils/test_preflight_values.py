@@ -33,7 +33,6 @@ def test_every_form_is_of_a_variable():
         ("mesos_master_port", True, "must be an integer, not the boolean true"),
         ("mesos_master_port", 5050.0, "must be an integer, not the number 5050.0"),
         ("mesos_master_port", " 5050", "must be an integer, not the string ' 5050'"),
-        ("mesos_master_port", None, "missing value: specify one, or remove the entry"),
         ("mesos_slave_observer", "maybe", "must be true or false, not the string"),
         ("mesos_master_package_version", 1.1, "must be a string, not the number 1.1 (put it in quotes)"),
         (
@@ -110,6 +109,11 @@ def test_every_form_is_of_a_variable():
 def test_a_value_that_would_fail_later(name, value, said):
     (line,) = problems_of(name, value)
     assert line.startswith(f"{name}: {said}")
+
+
+def test_a_variable_without_a_value():
+    (line,) = problems_of("mesos_master_port", None)
+    assert line == "mesos_master_port has no value: specify one, or remove the entry"
 
 
 @pytest.mark.parametrize(

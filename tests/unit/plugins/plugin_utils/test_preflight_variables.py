@@ -192,8 +192,8 @@ def test_an_encrypted_value_without_a_password(problems_of):
     ("flag", "value", "said"),
     [
         ("qourum", 2, "'qourum' is not a known flag for this daemon: did you mean quorum?"),
-        ("--quorum", 2, "'--quorum' is not a plain flag name: use 'quorum'"),
-        ("MESOS_QUORUM", 2, "'MESOS_QUORUM' is not a plain flag name: use 'quorum'"),
+        ("--quorum", 2, "'--quorum' is not in the expected format: use 'quorum'"),
+        ("MESOS_QUORUM", 2, "'MESOS_QUORUM' is not in the expected format: use 'quorum'"),
         ("registry-fetch-timeout", "1mins", "use 'registry_fetch_timeout'"),
         ("no-authenticate", "", "use 'authenticate: false'"),
         ("port", 5055, "'port' has a dedicated variable: set mesos_master_port instead"),
@@ -278,10 +278,10 @@ def test_flags_and_isolators_that_clusterd_has_or_lacks():
 
     assert said(mesos_slave_options={"cleanup_log_files": 3}) == []
     assert said(mesos_slave_options={"agent_subsystems": "cpu"}) == [
-        "host a: mesos_slave_options: 'agent_subsystems' cannot be used with clusterd, because it moves the agent out of its systemd unit: remove it"
+        "host a: mesos_slave_options: 'agent_subsystems' cannot be used with clusterd because this flag moves the agent out of its systemd unit. Remove the flag"
     ]
     assert said(mesos_slave_isolation=["linux/seccomp"]) == [
-        "host a: mesos_slave_isolation: clusterd is built without 'linux/seccomp': remove it"
+        "host a: mesos_slave_isolation: clusterd is built without 'linux/seccomp'. Remove this isolator"
     ]
 
 

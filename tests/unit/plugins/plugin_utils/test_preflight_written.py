@@ -125,11 +125,11 @@ def test_a_secret_is_not_shown(said_of):
     [
         (
             "1.10",
-            "which Mesos reads as 1.1, so job constraints match only that value: prefix it with a letter, as in r1.10",
+            "which Mesos reads as 1.1, so job constraints match only 1.1: prefix the value with a letter, as in r1.10",
         ),
         ("00123", "which Mesos reads as 123, so job constraints"),
         ("1e3", "which Mesos reads as 1000, so job constraints"),
-        ("ssd (new)", "which Mesos reads as ssd(new), so job constraints match only that value: remove the spaces"),
+        ("ssd (new)", "which Mesos reads as ssd(new), so job constraints match only ssd(new): remove the spaces"),
         *((text, "") for text in ("1.1", "12", "yes", "12:30", "r1.10", "1.2.3", "1_000", "[1 - 5]")),
         *((number, "") for number in (12, 1.5, True)),
     ],

@@ -216,7 +216,7 @@ def company():
         (["root", "middle"], ["one"], ""),
         (["root", "root of others"], ["of root"], ""),
         (["root"], ["one"], "not signed by ca.crt or by an intermediate CA included in one.crt"),
-        (["middle"], ["one"], "contains a ca.crt issued by CN=root, which the daemons must also trust"),
+        (["middle"], ["one"], "contains a ca.crt issued by CN=root, but the daemons must also trust that issuer"),
         (["no authority"], ["of root"], "contains a ca.crt that is not a CA certificate"),
         (["root"], ["later"], "other machines would not accept: certificate is not yet valid"),
         (["root"], ["for clients"], "other machines would not accept: unsuitable certificate purpose"),

@@ -118,7 +118,10 @@ def test_what_a_role_forbids_to_look_up_costs_no_machine(read, double, forbidden
     found = read()
     assert found.names == ["a", "b"]
     [warning] = found.warnings
-    assert f"may be missing because the API rejected {', '.join(forbidden)}." in warning
+    assert (
+        f"The API rejected {', '.join(forbidden)}, so machine details such as private addresses and the login user may be missing."
+        in warning
+    )
     assert "the key's role permits" in warning
 
 

@@ -74,7 +74,7 @@ def test_it_ends_when_all_run(cluster):
 
 def test_without_time_nothing_is_compared(cluster):
     calls, _times = cluster
-    assert wait(0)["waiting"] == ["www-data/prod/web 1 (lost, but not yet detected by Aurora)"]
+    assert wait(0)["waiting"] == ["www-data/prod/web 1 (lost, but Aurora still reports it as running)"]
     assert "triggerExplicitTaskReconciliation" not in calls
 
 

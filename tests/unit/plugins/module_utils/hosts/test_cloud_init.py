@@ -79,9 +79,9 @@ def test_sources_outrank_each_other_as_cloud_init_has_it(tmp_path, weaker, stron
 def test_the_remedy_is_a_place_that_is_not_outranked(tmp_path, origin):
     lay_out(tmp_path, {origin: "manage_etc_hosts: true\n"})
     (told,) = warning(tmp_path, "warn")
-    assert f"because {tmp_path / origin} sets manage_etc_hosts: true; set manage_etc_hosts: false " in told
+    assert f"because {tmp_path / origin} sets manage_etc_hosts: true. Set manage_etc_hosts: false " in told
     assert told.endswith("in the machine's user data")
-    assert ("false there or in" in told) == origin.startswith("etc/")
+    assert ("false in that file or in" in told) == origin.startswith("etc/")
 
 
 def test_the_machines_own_line_matters_only_where_it_is_released(tmp_path):

@@ -200,7 +200,7 @@ def test_lines_of_a_hosts_file_are_entries():
         ([{"address": "10.0.0.1", "names": ["a"], "name": "b"}], "expected a mapping with the keys address and names"),
         ([entry("10.0.0.1", "a"), {"address": "10.0.0.1", "names": None}], "entry 2: names: None is not a list"),
         ([{"address": "10.0.0.1", "names": "a"}], "entry 1: names: 'a' is not a list"),
-        ([entry("10.0.0.1", None)], "entry 1: names: None is not a string: put it in quotes"),
+        ([entry("10.0.0.1", None)], "entry 1: names: None is not a string. Put it in quotes"),
         ([entry("10.0.0.1", "a", 7)], "entry 1: names: 7 is not a string"),
         ([entry("10.0.0.1", ["a"])], r"entry 1: names: \['a'\] is not a string"),
         ([entry(None, "a")], "entry 1: 'None' is not an IPv4 or IPv6 address"),

@@ -29,7 +29,7 @@ def test_a_name_of_the_former_machine(line, address, told):
     first = plan(content, {address: "agent7"})
     (warning,) = first.warnings
     assert warning.startswith(told)
-    assert warning.endswith("If the line refers to a different machine, remove it")
+    assert warning.endswith("If the line refers to a different machine, remove the line")
     assert first.content.startswith(content.encode()), "it is somebody's own line"
     assert plan(first.content.decode(), {address: "agent7"}).warnings == [], "it was told"
 

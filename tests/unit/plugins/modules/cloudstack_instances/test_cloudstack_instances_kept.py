@@ -20,7 +20,7 @@ def test_a_machine_in_whatever_state_is_named_and_stays(run, double, state, mark
     result = run(check_mode=check_mode, purge=True, **wish("a", "b"))
     said = f"- b: machine {ident} is in state {state or 'unknown'} and will not be recreated automatically"
     assert said in result["msg"]
-    assert result["msg"].endswith("or delete it if you do not need its disk, then run again")
+    assert result["msg"].endswith("or delete it if you do not need its disk. Then run again")
     assert (writes(double), names(double)) == ([], ["b"])
 
 
@@ -46,7 +46,7 @@ def test_a_machine_with_another_name_is_not_purged_for_an_empty_one(run, double,
     renamed = {**wish(), "machines": [machine("zookeeper1", groups=["devtools", group])]}
     result = run(purge=True, **renamed)
     assert (
-        f"zk1: `purge` would destroy this machine and its {group} data, and zookeeper1 would replace it with no data"
+        f"zk1: `purge` would destroy this machine and its {group} data, and zookeeper1 would replace the machine without inheriting that data"
         in result["msg"]
     )
     assert (writes(double), names(double)) == ([], ["zk1"])
@@ -60,7 +60,10 @@ def test_the_last_with_the_data_is_not_purged_for_a_machine_that_joins_its_group
     run(**{**wish(), "machines": [machine("zk1", groups=["zookeeper"]), machine("m1", groups=["mesos_slave"])]})
     double.cloud.calls.clear()
     moved = {**wish(), "machines": [machine("m1", groups=["mesos_slave", "zookeeper"])]}
-    assert "and its zookeeper data, and m1 would replace it with no data" in run(purge=True, **moved)["msg"]
+    assert (
+        "and its zookeeper data, and m1 would replace the machine without inheriting that data"
+        in run(purge=True, **moved)["msg"]
+    )
     assert (writes(double), names(double)) == ([], ["m1", "zk1"])
     run(**moved)
     assert run(purge=True, **moved)["destroyed"] == ["zk1"]
@@ -75,8 +78,8 @@ def test_a_machine_that_can_be_recovered_is_told_as_such(run, double, mine):
     double.cloud.calls.clear()
     for check_mode in (True, False):
         said = run(check_mode=check_mode, **wish("zk0", "zk1"))["msg"]
-        assert "was destroyed but can still be recovered with its disk: recover or expunge machine" in said
-        assert ("does not belong to this cluster" in said) is not mine
+        assert "was destroyed but can still be recovered with its disk. Recover or expunge machine" in said
+        assert ("with the same name outside this cluster" in said) is not mine
     assert writes(double) == []
     double.cloud.rows["machine"].clear()
     assert run(**wish("zk1"))["deployed"] == ["zk1"]

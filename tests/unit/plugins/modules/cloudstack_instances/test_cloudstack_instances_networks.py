@@ -357,14 +357,14 @@ def test_an_address_that_may_have_been_acquired_is_told(run, double):
 
     double.server.alter = alter
     double.server.handle_error = lambda *arguments: None
-    assert "public address without the aurora_cluster tag and release it" in run(**isolated("a"))["msg"]
+    assert "public IP address without the aurora_cluster tag and release it" in run(**isolated("a"))["msg"]
 
 
 def test_an_address_that_cannot_be_tagged_is_named(run, double):
     double.cloud.faults.append(Fault("createTags", text="no tags", code=530))
     result = run(**isolated("a"))
     [address] = double.cloud.rows["publicipaddress"]
-    assert f"Public address {address['ipaddress']} was acquired but could not be tagged" in result["msg"]
+    assert f"Public IP address {address['ipaddress']} was acquired but could not be tagged" in result["msg"]
 
 
 def test_an_account_that_may_not_expunge_still_gives_addresses_back(run, double):
@@ -418,7 +418,7 @@ def test_a_network_that_brings_no_keys_is_told_before_the_first_machine(run, dou
 def test_public_access_without_a_network(run, double):
     wanted = isolated("a")
     del wanted["machines"][0]["networks"]
-    assert "specify one in `networks`" in run(**wanted)["msg"]
+    assert "Specify one in `networks`" in run(**wanted)["msg"]
     result = run(**{**wish("a"), "public_access": ACCESS})
     assert "public_access requires an isolated network" in result["msg"]
     assert writes(double) == []
@@ -428,7 +428,7 @@ def test_an_address_that_forwards_all_to_one_machine_forwards_no_port(run, doubl
     run(**isolated("x", cluster="green", access={"method": "static_nat"}))
     [address] = double.cloud.rows["publicipaddress"]
     result = run(**isolated("a", access={"address": address["ipaddress"]}))
-    assert "is used for static NAT to x and cannot forward ports" in result["msg"]
+    assert "is used for static NAT to x and cannot be used for port forwarding" in result["msg"]
 
 
 def test_the_whole_world_is_let_in_only_by_name_and_with_a_warning(run, double):

@@ -15,7 +15,7 @@ def test_a_listing_that_hides_a_machine_stops_the_module(ask, world, counted, li
     world.answers["listVirtualMachines"] = {"count": counted, "virtualmachine": rows}
     result = ask()
     assert result["failed"]
-    assert f"a total of {counted} but returned {listed}" in result["msg"]
+    assert f"a total of {counted} items but repeatedly returned only {listed}" in result["msg"]
     assert world.sent("deployVirtualMachine") == []
 
 
@@ -76,9 +76,12 @@ def test_an_answer_that_is_no_listing_is_not_taken_for_an_empty_one(ask, world, 
 @pytest.mark.parametrize(
     ("fields", "text"),
     [
-        ({"name": "SAMPLE1"}, "is named SAMPLE1, and host names are case-insensitive: use the same capitalisation"),
-        ({"name": None}, "sample1: may already exist as machine vm1, for which the cloud API returned no name"),
-        ({"name": None, "id": None, "tags": None}, "sample1: may already exist"),
+        (
+            {"name": "SAMPLE1"},
+            "is named SAMPLE1, which differs only in case. Host names are case-insensitive, so use the existing capitalisation",
+        ),
+        ({"name": None}, "The cloud API returned machine vm1 without a name, so sample1 may already exist"),
+        ({"name": None, "id": None, "tags": None}, "so sample1 may already exist"),
         ({"zoneid": None, "tags": None}, "has a machine with this name (vm1) that does not belong to this cluster"),
     ],
 )
@@ -155,7 +158,9 @@ def test_a_machine_whose_id_nobody_tells_is_not_passed_off_as_done(ask, world):
     world.answers["deployVirtualMachine"] = {"jobid": "1"}
     result = ask()
     assert (result["failed"], result["changed"], world.sent("createTags")) == (True, True, [])
-    assert "not tagged because the cloud API did not return its ID: run again" in result["failed_parts"]["sample1"]
+    assert (
+        "not tagged because the cloud API did not return the machine ID. Run again" in result["failed_parts"]["sample1"]
+    )
 
 
 def test_a_server_that_knows_fewer_details_is_asked_for_all(ask, world):
@@ -237,7 +242,9 @@ def test_a_machine_without_an_id_is_told_before_anything_is_done(ask, world):
     world.machines({name: value for name, value in MACHINE.items() if name != "id"} | {"state": "Stopped"})
     for options in ({}, {"state": "absent", "machines": None}):
         result = ask(**options)
-        assert "sample1: cannot manage this machine because the cloud API did not return its ID" in result["msg"]
+        assert (
+            "sample1: cannot manage this machine because the cloud API did not return the machine ID" in result["msg"]
+        )
     assert world.sent("startVirtualMachine") == world.sent("destroyVirtualMachine") == []
 
 

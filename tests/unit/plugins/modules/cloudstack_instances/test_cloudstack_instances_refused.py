@@ -39,8 +39,8 @@ def refused(run, double, text, **options):
         ),
         ({"key_pair": "laptop"}, "Key pair 'laptop' not found"),
         ({"user_data": RANDOM}, "which exceeds the 1048576-byte limit for POST requests"),
-        ({"name": "mesos_master"}, "invalid machine name: use up to 63 letters"),
-        ({"tags": {"aurora_role": "x"}}, "remove them from `tags`"),
+        ({"name": "mesos_master"}, "invalid machine name. Use up to 63 letters"),
+        ({"tags": {"aurora_role": "x"}}, "Remove these two tags from `tags`"),
         ({"tags": {"owner": ""}}, "tag 'owner' is empty"),
         (
             {"tags": {"owner": "x" * 256}},
@@ -48,9 +48,9 @@ def refused(run, double, text, **options):
         ),
         (
             {"tags": {"Rack": "1", "rack": "2"}},
-            "tags Rack and rack differ only in case, which CloudStack ignores: remove one",
+            "tags Rack and rack differ only in case, but CloudStack tag keys are case-insensitive. Keep only one",
         ),
-        ({"groups": ["all"]}, "a: groups: 'all' is not a valid inventory group name: use a different name"),
+        ({"groups": ["all"]}, "a: groups: 'all' is not a valid inventory group name. Use a different name"),
         ({"groups": ["mesos_slave", "2nd"]}, "a: groups: '2nd' is not a valid inventory group name"),
         ({"root_disk": 1}, "root_disk (1 GB) is too small: template Debian 12 requires at least 2 GB"),
         ({"root_disk": -5}, "root_disk (-5 GB) is too small"),

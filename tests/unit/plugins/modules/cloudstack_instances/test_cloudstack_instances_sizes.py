@@ -78,7 +78,7 @@ def test_what_an_offering_fixes_may_be_said(run):
         ),
         ({"data_disk": 10}, "data_disk requires disk_offering"),
         ({"disk_offering": "Thirty"}, "Disk offering 'Thirty' not found or not visible to this API key"),
-        ({"disk_offering": "Any size"}, "has a custom size: set data_disk to the size in GB"),
+        ({"disk_offering": "Any size"}, "requires a custom size. Set data_disk to the size in GB"),
         (
             {"disk_offering": "Twenty", "data_disk": 30},
             "data_disk (30 GB) conflicts with disk offering Twenty, which is fixed at 20 GB: remove data_disk",
@@ -129,7 +129,7 @@ def test_a_wished_address(run, double):
     assert run(**wanted)["changed"] is False
     wanted["machines"] = [machine("b", zone="advanced-sg", networks=["guest-sg"], address="10.203.0.77")]
     double.cloud.calls.clear()
-    assert "b: the address is already in use by a: use a different address" in run(**wanted)["msg"]
+    assert "b: the requested IP address is already in use by a. Use a different address" in run(**wanted)["msg"]
     assert writes(double) == []
 
 

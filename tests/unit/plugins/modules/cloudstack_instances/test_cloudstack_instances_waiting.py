@@ -126,7 +126,10 @@ def test_a_machine_that_is_stuck_keeps_no_other_from_being_made_or_destroyed(run
     double.machine("b")["state"] = "Stopping"
     grown = run(job_timeout=2, **wish("a", "b", "c"))
     assert (grown["deployed"], grown["failed_parts"].keys()) == (["c"], {"b"})
-    assert "Skipped because the machine is still in state Stopping: check it in the cloud" in grown["failed_parts"]["b"]
+    assert (
+        "Skipped because the machine is still in state Stopping. Check the machine in the cloud console"
+        in grown["failed_parts"]["b"]
+    )
     gone = run(**removal(job_timeout=2))
     assert (gone["destroyed"], gone["failed_parts"].keys(), names(double)) == (["a", "c"], {"b"}, ["b"])
 

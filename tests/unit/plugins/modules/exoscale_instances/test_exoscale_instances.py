@@ -107,7 +107,7 @@ def test_an_operation_that_times_out_says_what_to_do(run, double):
     double.cloud.faults.append(Fault("create-instance", "", reason="unknown", outcome="timeout"))
     failed = run(**wish("a"))
     assert failed["failed_parts"]["a"].endswith(
-        "(timeout, unknown). The operation timed out at Exoscale: run again to check the result."
+        "(timeout, unknown). The operation timed out on the Exoscale side. Run again to check the result."
     )
 
 

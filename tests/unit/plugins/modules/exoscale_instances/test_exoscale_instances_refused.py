@@ -25,7 +25,7 @@ NOISE = os.urandom(30000).hex()
             {"offering": "Medium"},
             "Offering 'Medium' not found or not visible to this API key. Similar names: standard.medium.",
         ),
-        ({"offering": "gpu.large"}, "offering gpu.large is not enabled for your organisation: ask Exoscale support"),
+        ({"offering": "gpu.large"}, "offering gpu.large is not enabled for your organisation. Ask Exoscale support"),
         (
             {"offering": "standard.tiny", "least_memory": 2048},
             "has only 1024 MB of memory, but 2048 MB is required. Offerings with enough memory: standard.small",
@@ -44,15 +44,18 @@ NOISE = os.urandom(30000).hex()
         ({"key_pair": "nobody"}, "Key pair 'nobody' not found"),
         (
             {"user_data": NOISE},
-            "bytes after compression and encoding, which exceeds Exoscale's 32768-byte limit: shorten it",
+            "bytes after compression and encoding, which exceeds Exoscale's 32768-byte limit. Shorten user_data",
         ),
         (
             {"user_data": {"packages": ["curl"]}},
-            "a: user_data must be a string: use a YAML block scalar (`user_data: |`) with `#cloud-config`",
+            "a: user_data must be a string. Use a YAML block scalar (`user_data: |`) with `#cloud-config`",
         ),
         ({"tags": {"cost": ["a"]}}, "'cost'"),
-        ({"tags": {"aurora_cluster": "green"}}, "are set automatically from `cluster` and `groups`: remove them"),
-        ({"name": "a_b"}, "invalid machine name: use up to 63 letters, digits and hyphens"),
+        (
+            {"tags": {"aurora_cluster": "green"}},
+            "are set automatically from `cluster` and `groups`. Remove these two tags",
+        ),
+        ({"name": "a_b"}, "invalid machine name. Use up to 63 letters, digits and hyphens"),
         (
             {"tags": {"site": "ch/gva"}},
             "a: tag 'site': 'ch/gva' is not a valid Exoscale label value: use up to 128 letters, digits and symbols (* + !",
@@ -102,7 +105,7 @@ def test_a_strangers_machine_has_the_name(run, double):
     double.add_instance("a")
     result = run(**wish("a"))
     assert "a: zone ch-gva-2 already has a machine with this name" in result["msg"]
-    assert "use a different name, or tag that machine with aurora_cluster=blue" in result["msg"]
+    assert "Use a different name, or tag the existing machine with aurora_cluster=blue" in result["msg"]
     assert writes(double) == []
 
 
@@ -110,7 +113,7 @@ def test_another_cluster_has_the_name(run, double):
     run(**wish("a", cluster="green"))
     double.cloud.calls.clear()
     said = run(**wish("a"))["msg"]
-    assert "that belongs to cluster green: use a different name" in said
+    assert "that belongs to cluster green. Use a different name" in said
     # Who gives it another tag hands it over, and its own cluster makes it anew.
     assert "tag" not in said
     assert writes(double) == []
@@ -121,7 +124,7 @@ def test_another_cluster_has_the_name(run, double):
     [
         (
             {"secret": "another"},
-            "Invalid request signature (403). Check the API key (from option `key`) and its secret, and that the key's role permits",
+            "Invalid request signature (403). Check the API key (from option `key`) and its secret, and make sure the key's role permits",
         ),
         ({"secret": ""}, "Missing Exoscale API secret. Set `secret` (or EXOSCALE_API_SECRET)."),
         ({"endpoint": "http://127.0.0.1:1/v2"}, "Connection refused. Check the endpoint"),
@@ -163,7 +166,7 @@ def test_a_proxy_with_a_typo_is_told_without_its_password(run, monkeypatch):
 
 def test_a_key_whose_role_only_reads(run, double):
     result = run(user="reader", **wish("a"))
-    assert "its secret, and that the key's role permits register-ssh-key." in result["msg"]
+    assert "its secret, and make sure the key's role permits register-ssh-key." in result["msg"]
     assert result["changed"] is False
 
 
@@ -218,7 +221,10 @@ def test_a_damaged_public_key_makes_no_machine_and_keeps_none(run, double):
     assert writes(double) == []
     done = run(**{**removal(), **damaged})
     assert (done["failed"], done["destroyed"]) == (False, ["a"])
-    assert "Keeping key pair blue because there is no valid public key to compare it with (" in done["warnings"][0]
+    assert (
+        "Keeping key pair blue because there is no valid public key to verify its fingerprint against ("
+        in done["warnings"][0]
+    )
 
 
 def test_a_limit_that_is_reached(run, double):
@@ -421,7 +427,7 @@ def test_a_machine_that_is_told_in_another_way_is_the_same(run, double, fields):
 def test_a_machine_without_a_name_is_not_made_again(run, double):
     run(**wish("a"))
     told(double, "/instance", "instances", lambda row: {"name": None})
-    assert "a: may already exist" in run(**wish("a"))["msg"]
+    assert "so a may already exist" in run(**wish("a"))["msg"]
     assert len(double.cloud.rows["instance"]) == 1
 
 

@@ -91,7 +91,7 @@ def test_the_tasks_of_a_single_agent_have_nowhere_to_go():
     groups = {**GROUPS, "mesos_slave": ["agent1"]}
     [refusal] = plan({"agent1": seen(updates=[UPDATE])}, groups=groups)["refusals"]
     assert refusal.startswith(
-        "agent1 is the only Mesos agent. If it reboots, its tasks will be down until it is back up."
+        "agent1 is the only Mesos agent. If the machine reboots, its tasks will be down until the reboot completes."
     )
     assert plan({"agent1": seen(updates=[UPDATE])}, groups=groups, outage=True)["refusals"] == []
 

@@ -137,7 +137,7 @@ def test_the_only_member_moves_by_three(component):
         ("abc", "def", "", "remove every current member (a, b, c), leaving no successor for the leader"),
         ("abc", "", "", "remove every current member (a, b, c), leaving no successor for the leader"),
         ("abc", "abcde", "b", "Remaining member b is unhealthy (it knows no leader)"),
-        ("abc", "abcdefg", "", "(a, b, c) would not form a majority of 7. Resize to 5 members first"),
+        ("abc", "abcdefg", "", "(a, b, c) would not form a majority of 7 members. Resize to 5 members first"),
         ("abcde", "abx", "", "(a, b) would not form a majority of the current 5"),
     ],
 )

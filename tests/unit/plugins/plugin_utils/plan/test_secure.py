@@ -133,7 +133,7 @@ def test_tasks_would_end_where_they_trust_another_authority_than_their_agent():
         {"one": {"ansible_facts": {"aurora_cluster_mesos_slave": agent}}}, ["one"], "tls", "new_other", "/here"
     )
     assert (found["unsettled"], found["to_do"]) == ([], True)
-    assert "/here/ca.crt differs from it" in found["ending"][0]
+    assert f"/here/ca.crt differs from {secure.AUTHORITY}, which running tasks use" in found["ending"][0]
 
 
 def test_agents_cannot_be_drained_without_masters():

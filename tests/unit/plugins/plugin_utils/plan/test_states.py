@@ -161,7 +161,7 @@ def test_nobody_joins_while_one_that_left_the_group_may_vote(component):
     assert rows(component, **looks)["c"] == ("new", "join")
     looks["a"]["answer"]["replicas"] = 3
     assert rows(component, **looks)["c"] == ("refused", "")
-    assert "3 members are already running, of which the group lists only a, b" in reason(component, **looks)
+    assert "3 members are already running, but the group lists only a, b" in reason(component, **looks)
 
 
 def test_a_member_that_left_is_named():

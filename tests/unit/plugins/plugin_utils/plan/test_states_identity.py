@@ -186,7 +186,7 @@ def test_an_agent_gets_its_name_as_an_attribute_and_keeps_its_tasks():
 
     state, why = planned("rack:1", "host:a;rack:1")
     assert state == ("restart", "roll")
-    assert why.endswith("the agent's attributes will be extended (host) while its tasks keep running")
+    assert why.endswith("the agent's attributes will be extended (host) while the agent's tasks keep running")
     assert planned("host:a", "host:a") == (("same", ""), "")
     assert planned("host:mine", "host:a")[0] == ("refused", "")
 

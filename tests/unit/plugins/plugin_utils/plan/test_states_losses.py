@@ -123,7 +123,7 @@ def test_a_zookeeper_that_was_lost_alone_is_told_of_too(component, setting):
     groups = {"zookeeper": ["zk1"], component: ["m"]}
     looks = {"zookeeper": {"zk1": fresh("zookeeper")}, component: {"m": member(component, settings=setting)}}
     assert leftovers.orphans(looks, groups).startswith(
-        "m: these machines use the ZooKeeper on zk1, which lost all its data."
+        "m: these machines use the ZooKeeper ensemble on zk1, which lost all its data."
     )
     looks["zookeeper"]["zk1"] = member("zookeeper", "standalone")
     assert leftovers.orphans(looks, groups) == ""
