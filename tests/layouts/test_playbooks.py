@@ -24,7 +24,7 @@ LAYOUTS = [
         strategy="free",
     ),
 ]
-# These run on both, and each other playbook on one of the two in turn. In `make test-operations` each playbook meets each value of each choice.
+# These run on both, and each other playbook on one of the two. In `make test-operations` each playbook meets each value of each choice.
 BOTH = ("plan", "site")
 HELP = """
 If it needs arguments, name them in tests/layouts/runs.py. If it asks a machine for what is not pretended yet, give that an answer in tests/layouts:
@@ -42,13 +42,19 @@ def first_of(name: str) -> str:
     return name if RUNS[name].needs == "site" else first_of(RUNS[name].needs)
 
 
+def layout_of(name: str) -> Layout:
+    """Return the layout on which `make test` runs a playbook.
+
+    `secure` needs the first layout, where each component has its own machine. That layout is slower, so it gets only a third of the other playbooks.
+    """
+    first = first_of(name)
+    return LAYOUTS[0 if first == "secure" or [*RUNS].index(first) % 3 == 0 else 1]
+
+
 def cases() -> list:
     """Return each layout with its playbooks, layout by layout, because each has machines of its own."""
     found = []
-    of_two = {
-        layout: {name for name in RUNS if name in BOTH or [*RUNS].index(first_of(name)) % 2 == half}
-        for half, layout in enumerate(LAYOUTS)
-    }
+    of_two = {layout: {name for name in RUNS if name in BOTH or layout_of(name) == layout} for layout in LAYOUTS}
     for layout, names in {**of_two, **spread([*RUNS], table())}.items():
         marks = [pytest.mark.xdist_group(str(layout))] + ([] if layout in LAYOUTS else [pytest.mark.operation])
         found += [
