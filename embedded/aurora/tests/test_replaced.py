@@ -33,7 +33,7 @@ def test_its_tasks_end_when_another_one_has_taken_its_place(cluster):
     assert cluster.aurora("job", "create", "--wait-until=RUNNING", JOB, "stays.aurora")[0] == 0
     assert get(f"{url}/apibeta/performBackup", b"{}", {"Content-Type": "application/json"})[0] == 200
     plan = job_plan(str(max((cluster.base / "backups").glob("scheduler-backup-*"))), "java")
-    assert plan["lines"][1].split() == ["www-data/prod/stays", "move", "1", "task", "starts", "again"]
+    assert plan["lines"][1].split() == ["www-data/prod/stays", "move", "1", "task", "will", "be", "restarted"]
     cluster.stop("first")
     until("its session ends", lambda: get(f"http://127.0.0.2:{cluster.master_port}/state")[0] == 200)
 

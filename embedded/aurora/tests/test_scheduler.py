@@ -236,10 +236,10 @@ def changed(path, new):
 @pytest.mark.parametrize(
     ("config", "reason"),
     [
-        (None, "Malformed task: expected dict, got None"),
-        ({}, "Malformed task.job: expected dict, got None"),
-        (changed(["job"], "hello"), "Malformed task.job: expected dict, got 'hello'"),
-        (changed(["job", "name"], 1), "Malformed task.job.name: expected str, got 1"),
+        (None, "Malformed task: None instead of dict"),
+        ({}, "Malformed task.job: None instead of dict"),
+        (changed(["job"], "hello"), "Malformed task.job: 'hello' instead of dict"),
+        (changed(["job", "name"], 1), "Malformed task.job.name: 1 instead of str"),
         (changed(["job", "name"], "a/b"), "Invalid job key 'www-data/prod/a/b'"),
         (changed(["job", "name"], "ü"), "Invalid job key 'www-data/prod/ü'"),
         (
@@ -247,11 +247,11 @@ def changed(path, new):
             "up to 200 characters in total",
         ),  # Mesos refuses what the executor would be called
         (changed(["job", "more"], "x"), "Invalid job key"),
-        (changed(["isService"], "yes"), "Malformed task.isService: expected bool, got 'yes'"),
-        (changed(["resources"], {}), "Malformed task.resources: expected list, got {}"),
-        (changed(["resources"], [1]), "Malformed item of task.resources: expected dict, got 1"),
-        (changed(["resources", 0], {"numCpus": "0.1"}), "Malformed numCpus: expected float, got '0.1'"),
-        (changed(["resources", 0], {"numCpus": True}), "Malformed numCpus: expected int, got True"),
+        (changed(["isService"], "yes"), "Malformed task.isService: 'yes' instead of bool"),
+        (changed(["resources"], {}), "Malformed task.resources: {} instead of list"),
+        (changed(["resources"], [1]), "Malformed item of task.resources: 1 instead of dict"),
+        (changed(["resources", 0], {"numCpus": "0.1"}), "Malformed numCpus: '0.1' instead of float"),
+        (changed(["resources", 0], {"numCpus": True}), "Malformed numCpus: True instead of int"),
         (
             changed(["resources", 0], {"numCpus": float("nan")}),
             "numCpus must be a finite number of at least 0.001, got nan",
@@ -267,17 +267,17 @@ def changed(path, new):
         (changed(["resources", 1], {"ramMb": -1}), "ramMb must be a finite number of at least 0.001, got -1"),
         (changed(["resources", 1], {"ramMb": 10**400}), "Malformed ramMb"),
         (changed(["resources", 2], {"namedPort": "http"}), "diskMb must be a finite number of at least 0.001, got 0"),
-        (changed(["resources", 2], {"namedPort": 80}), "Malformed namedPort: expected str, got 80"),
+        (changed(["resources", 2], {"namedPort": 80}), "Malformed namedPort: 80 instead of str"),
         (
             changed(["constraints"], [{"name": "x"}]),
-            "Malformed item of task.constraints.constraint: expected dict, got None",
+            "Malformed item of task.constraints.constraint: None instead of dict",
         ),
         (
             changed(["constraints"], [{"name": "x", "constraint": {}}]),
-            "Malformed constraint x.value: expected dict, got None",
+            "Malformed constraint x.value: None instead of dict",
         ),
-        (changed(["constraints"], [value("x", 1)]), "Malformed item of constraint x.value.values: expected str, got 1"),
-        (changed(["executorConfig", "data"], {}), "Malformed task.executorConfig.data: expected str, got {}"),
+        (changed(["constraints"], [value("x", 1)]), "Malformed item of constraint x.value.values: 1 instead of str"),
+        (changed(["executorConfig", "data"], {}), "Malformed task.executorConfig.data: {} instead of str"),
     ],
 )
 def test_malformed_task_is_refused_when_it_comes(aurora, scheduler, config, reason):

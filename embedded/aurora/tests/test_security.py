@@ -267,7 +267,7 @@ def test_stranger_may_ask_and_change_nothing(secured):
         assert ask(secured, call, **arguments)[0] == 401
         status, text, _headers = ask(secured, call, web, **arguments)
         assert (status, "web lacks permission thrift." in text) == (403, True), text
-    assert "the update status is unknown" in ask(secured, "abortJobUpdate", ("sally", "apple"), job=key)[1]
+    assert "is unknown, which does not let it abort" in ask(secured, "abortJobUpdate", ("sally", "apple"), job=key)[1]
 
 
 def test_stranger_registers_no_framework(secured, monkeypatch):

@@ -90,9 +90,7 @@ def test_update_is_rolled_back_on_request_and_aborted(web):
     assert len(web.result("getJobUpdateDiff", request=request())["unchanged"]) == 1
     events = web.result("getJobUpdateDetails", key=key)["details"]["instanceEvents"]
     assert [event["action"] for event in events][-1] == "INSTANCE_ROLLED_BACK"
-    assert "Cannot pause the update of www-data/prod/web: the update status is ROLLED_BACK" in refusal(
-        web.call("pauseJobUpdate", key=key)
-    )
+    assert "is ROLLED_BACK, which does not let it pause" in refusal(web.call("pauseJobUpdate", key=key))
     key = web.result("startJobUpdate", request=request("echo bye"))["key"]
     stranger = {**key, "id": "another"}
     assert "Update another not found for job www-data/prod/web" in refusal(web.call("abortJobUpdate", key=stranger))

@@ -159,7 +159,7 @@ class Api(web.Handler):
         if self.headers.get_content_type() != "application/json" or len(parts) != 1:
             raise web.Problem(400, "Expected POST /apibeta/CALL with Content-Type application/json")
         if not (call := CALLS.get(parts[0])):
-            raise web.Problem(404, f"Unknown call; available calls: {', '.join(CALLS)}")
+            raise web.Problem(404, f"A call is one of {', '.join(CALLS)}")
         try:
             arguments = json.loads(self.body or b"{}")
             self.authorize(parts[0], arguments)

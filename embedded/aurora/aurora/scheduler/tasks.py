@@ -55,7 +55,7 @@ def check_shape(value, shape, at):
     """Raises Refused unless value is made as shape says: a type, [shape of items], {name: shape} or {str: shape}."""
     kind = shape if isinstance(shape, type) else type(shape)
     if not isinstance(value, kind) or (kind is int and (isinstance(value, bool) or abs(value) > LARGEST)):
-        raise Refused(f"Malformed {at}: expected {kind.__name__}, got {value!r:.80}")
+        raise Refused(f"Malformed {at}: {value!r:.80} instead of {kind.__name__}")
     for item in value if isinstance(shape, list) else ():
         check_shape(item, shape[0], f"item of {at}")
     for name in (value if str in shape else shape) if isinstance(shape, dict) else ():

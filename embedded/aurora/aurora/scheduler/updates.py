@@ -67,9 +67,7 @@ class Updates:
         if path_of(key) in self.scheduler.creating:
             raise Refused(f"Job {path_of(key)} is still being created")
         if update and update["status"] in GOING:
-            raise Updating(
-                f"Job {path_of(key)} is being updated; wait for update {update['id']} to finish, or abort it"
-            )
+            raise Updating(f"Job {path_of(key)} is being updated; wait for update {update['id']} or abort it")
 
     def configs(self, key):
         """{active instance: its configuration}, without those that are being killed."""
@@ -82,9 +80,7 @@ class Updates:
         self.refuse_during(key)
         old = self.configs(key)
         if instance not in old or count < 1:
-            raise Refused(
-                f"Instance {instance} of {path_of(key)} must be active, and the count ({count}) must be greater than 0"
-            )
+            raise Refused(f"Instance {instance} of {path_of(key)} is not active, or {count} is not above 0")
         self.scheduler.check(old[instance], len(old) + count)
         last = max(task["assignedTask"]["instanceId"] for task in self.scheduler.tasks(*ACTIVE, job=key))
         new = [*range(last + 1, last + 1 + count)]
@@ -114,9 +110,9 @@ class Updates:
         if not config["isService"]:
             raise Refused("Updates are not supported for non-service tasks.")
         if settings["batch_size"] < 1 or min(settings[name] for name in SETTINGS) < 0:
-            raise Refused("update_config: batch_size must be greater than 0, and the other values must not be negative")
+            raise Refused("update_config: batch_size must be above 0, and no other number below it")
         if settings["max_total_failures"] >= description["instanceCount"]:
-            raise Refused("update_config: max_total_failures must be less than the number of instances")
+            raise Refused("update_config: max_total_failures must be below the number of instances")
         touched = sorted([*change["add"], *change["remove"], *(i for group, _old in change["update"] for i in group)])
         if not touched:
             return None
@@ -142,9 +138,7 @@ class Updates:
     def change(self, verb, key, message=None):
         update = self.known.get(path_of(key), {"status": "unknown"})
         if update["status"] not in CHANGES[verb]:
-            raise Refused(
-                f"Cannot {verb.replace('rollback', 'roll back')} the update of {path_of(key)}: the update status is {update['status']}"
-            )
+            raise Refused(f"The update of {path_of(key)} is {update['status']}, which does not let it {verb}")
         self.to(update | ({"done": []} if verb == "rollback" else {}), CHANGES[verb][update["status"]], message)
 
     def tick(self):
