@@ -129,7 +129,7 @@ class CloudStack(client.Client):
 
     def _hides(self, command, counted, listed):
         """Tell, or refuse, a listing that is shorter than the server itself says."""
-        text = f"the API reported a total of {counted} items but repeatedly returned only {listed}"
+        text = f"the API reported a total of {counted} but returned {listed}"
         remedy = "Run again, and contact your cloud provider if the problem persists."
         if self._strict and command not in LOOKUPS:
             raise CloudStackError(command, text, remedy)

@@ -121,7 +121,7 @@ def _problems(place: str, value: object, name: object, same: Same) -> Iterator[s
     if isinstance(value, Mapping):
         for key, item in value.items():
             if isinstance(key, bool):
-                yield f"{place}: Ansible reads a key (yes, no, on or off) as the boolean {str(key).lower()}. Put the key in quotes"
+                yield f"{place}: Ansible reads a key (yes, no, on or off) as the boolean {str(key).lower()}: put it in quotes"
             else:
                 yield from _problems(f"{place}: a key", key, None, _same_setting)
                 yield from _problems(f"{place}: {key}", item, key, same)

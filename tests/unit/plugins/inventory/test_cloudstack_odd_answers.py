@@ -31,7 +31,7 @@ def test_a_list_shorter_than_its_count_is_told(double, read, count, names):
     assert seen.names == names
     short = [warning for warning in seen.warnings if "incomplete" in warning]
     assert short == [
-        f"The listVirtualMachines response is incomplete: the API reported a total of {count} items but repeatedly returned only {len(names)}. "
+        f"The listVirtualMachines response is incomplete: the API reported a total of {count} but returned {len(names)}. "
         "Run again, and contact your cloud provider if the problem persists."
     ]
 

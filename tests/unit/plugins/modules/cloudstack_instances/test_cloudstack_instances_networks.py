@@ -173,7 +173,7 @@ def test_no_address_is_acquired_in_a_network_that_a_machine_is_not_in(run, doubl
     run(**isolated("a"))
     double.cloud.calls.clear()
     result = run(**isolated("a", "b", network=network, access={"method": method}))
-    assert f"a: cannot move an existing machine from cluster to {network}:" in result["msg"]
+    assert f"a: cannot move an existing machine from cluster to {network}." in result["msg"]
     assert writes(double) == []
 
 

@@ -15,7 +15,7 @@ def test_a_listing_that_hides_a_machine_stops_the_module(ask, world, counted, li
     world.answers["listVirtualMachines"] = {"count": counted, "virtualmachine": rows}
     result = ask()
     assert result["failed"]
-    assert f"a total of {counted} items but repeatedly returned only {listed}" in result["msg"]
+    assert f"a total of {counted} but returned {listed}" in result["msg"]
     assert world.sent("deployVirtualMachine") == []
 
 
