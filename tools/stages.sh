@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Run make targets in order, stop at the first that fails, and end with the time each took. Targets with a + between them run at the same
-# time, and what they say comes when they are done; 'a+b c' runs b and then c beside a.
+# Run make targets in order, stop after the first stage that fails, and end with the time each target took.
+# Targets with a + between them run at the same time: 'a b+c' runs a and then b, beside c. The output of c appears when all three are done.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -16,27 +16,27 @@ trap finish EXIT
 touch "$said/summary"
 
 run() {
-  local started=$SECONDS result=passed targets
+  local started result target targets
   read -ra targets <<<"$1"
-  make --no-print-directory "${targets[@]}" || result=FAILED
-  printf '%-14s %s %4d s\n' "$1" "$result" $((SECONDS - started)) >>"$said/summary"
-  [ "$result" = passed ]
+  for target in "${targets[@]}"; do
+    printf '\n== %s\n' "$target"
+    started=$SECONDS result=passed
+    make --no-print-directory "$target" || result=FAILED
+    printf '%-14s %s %4d s\n' "$target" "$result" $((SECONDS - started)) >>"$said/summary"
+    [ "$result" = passed ] || return
+  done
 }
 
 for stage in "$@"; do
-  printf '\n== %s\n' "$stage"
   IFS=+ read -ra together <<<"$stage"
-  if [ "${#together[@]}" -eq 1 ]; then
-    run "$stage" || exit 1
-    continue
-  fi
   pids=() failed=0
-  for target in "${together[@]}"; do
-    run "$target" >"$said/$target" 2>&1 &
+  for targets in "${together[@]:1}"; do
+    run "$targets" >"$said/$targets" 2>&1 &
     pids+=("$!")
   done
+  run "${together[0]}" || failed=1
   for pid in "${pids[@]}"; do wait "$pid" || failed=1; done
-  for target in "${together[@]}"; do cat "$said/$target"; done
+  for targets in "${together[@]:1}"; do cat "$said/$targets"; done
   [ "$failed" -eq 0 ] || exit 1
 done
 printf '%-14s        %4d s\n' total "$SECONDS" >>"$said/summary"
