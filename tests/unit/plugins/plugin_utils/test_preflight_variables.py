@@ -278,7 +278,8 @@ def test_flags_and_isolators_that_clusterd_has_or_lacks():
 
     assert said(mesos_slave_options={"cleanup_log_files": 3}) == []
     assert said(mesos_slave_options={"agent_subsystems": "cpu"}) == [
-        "host a: mesos_slave_options: 'agent_subsystems' cannot be used with clusterd because this flag moves the agent out of its systemd unit. Remove the flag"
+        "host a: mesos_slave_options: 'agent_subsystems' cannot be used with clusterd "
+        "because this flag moves the agent out of its systemd unit. Remove the flag"
     ]
     assert said(mesos_slave_isolation=["linux/seccomp"]) == [
         "host a: mesos_slave_isolation: clusterd is built without 'linux/seccomp'. Remove this isolator"
