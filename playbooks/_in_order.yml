@@ -20,3 +20,6 @@
   vars:
     component: aurora_scheduler
     title: Aurora schedulers
+
+- name: Other services
+  ansible.builtin.import_playbook: _services.yml

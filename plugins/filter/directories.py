@@ -17,6 +17,8 @@ def component_directories(
     """Return path to owner, group and mode of the directories that components have on a machine, or had when it was a member of them."""
     found = {}
     for role in DAEMONS:
+        if not COMPONENTS[role].state:
+            continue
         members = groups.get(role, [])
         told = hostvars[host if host in members or not members else members[0]]
         user = COMPONENTS[role].user or str(told.get(f"{role}_user") or default(f"{role}_user"))

@@ -24,7 +24,7 @@ def test_needrestart_leaves_the_daemons_out():
     said = subprocess.run(
         ["perl", "-e", PROGRAM, *UNIT_OF, "ssh.service"], input=settings, check=True, capture_output=True, text=True
     )
-    assert sorted(said.stdout.split()) == sorted(UNIT_OF)
+    assert sorted(said.stdout.split()) == sorted(UNIT_OF), "name a new unit cluster-….service"
 
 
 @pytest.mark.parametrize("component", sorted(set(UNIT_OF.values())))
