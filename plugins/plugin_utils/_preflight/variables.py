@@ -190,6 +190,18 @@ def check_flags(hosts, groups, known, problems):
                     problems.add(f"{name}: invalid value '{value}' for {flag}: expected {form}", host)
 
 
+def check_typed_flags(hosts, groups, known, problems):
+    """Check that a text variable for a flag has the flag's form, such as a duration. An empty text leaves the flag out."""
+    for daemon, variables in known.typed.items():
+        role = known.role_of(f"{daemon}_options")
+        texts = {flag: name for flag, name in variables.items() if known.options[name].get("type") == "str"}
+        for host in groups.get(role.name, []) if role else []:
+            for flag, name in texts.items():
+                value = hosts[host].get(name)
+                if value and isinstance(value, (str, int, float)) and (form := missed_form(known, daemon, flag, value)):
+                    problems.add(f"{name}: invalid value '{value}': expected {form}", host)
+
+
 def missed_form(known, daemon, flag, value):
     """Return in words how the value of a flag has to be written; nothing where it is, or where any text will do."""
     types = known.flag_types.get(daemon, {})
@@ -247,6 +259,7 @@ def check_role_variables(hosts, groups, known, problems):
     check_values(hosts, groups, known, problems)
     check_types(hosts, groups, known, problems)
     check_flags(hosts, groups, known, problems)
+    check_typed_flags(hosts, groups, known, problems)
     check_unit_options(hosts, groups, known, problems)
     check_passed_over(hosts, groups, known, problems)
     check_reconfiguration(hosts, groups, problems)

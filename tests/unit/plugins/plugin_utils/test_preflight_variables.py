@@ -19,6 +19,7 @@ argument_specs:
       mesos_master_options: {type: dict, default: {}}
       mesos_master_extra_flags: {type: list, elements: str, default: []}
       mesos_master_log_size: {type: int, default: 1}
+      mesos_master_registry_store_timeout: {type: str, default: ""}
       mesos_master_key: {type: int, no_log: true, default: 1}
   look: *main
 """
@@ -39,6 +40,7 @@ inventory:
 __mesos_master_typed_flags:
   port: "{{ mesos_master_port }}"
   native_log_size: "{{ __mesos_master_size }}"
+  registry_store_timeout: "{{ mesos_master_registry_store_timeout }}"
   quiet: true
 __mesos_master_size: "{{ mesos_master_log_size }}MB"
 """,
@@ -72,7 +74,11 @@ def problems_of(said_of):
 
 def test_roles_are_read(known):
     assert known.flags["mesos_master"] >= {"cluster", "port", "quorum"}
-    assert known.typed["mesos_master"] == {"port": "mesos_master_port", "native_log_size": "mesos_master_log_size"}
+    assert known.typed["mesos_master"] == {
+        "port": "mesos_master_port",
+        "native_log_size": "mesos_master_log_size",
+        "registry_store_timeout": "mesos_master_registry_store_timeout",
+    }
     assert known.defaults == {"mesos_master_port": 5050}, "the value of the other is not known before the role runs"
     assert {"mesos_master_port", "machines_number"} <= set(known.options)
     assert known.roles["_common"].internal
@@ -317,3 +323,12 @@ def test_a_proxy_has_a_scheme(problems_of, name, value, sound):
     lines = problems_of(aurora_cluster_proxy={name: value})
     assert len(lines) == (not sound)
     assert all(f"{name} must be a URL that includes the scheme" in line and "hush" not in line for line in lines)
+
+
+@pytest.mark.parametrize(("value", "refused"), [("30secs", False), ("", False), ("banana", True), ("30", True)])
+def test_a_flags_own_variable_has_the_flags_form(said_of, value, refused):
+    said = str(said_of(mesos_master_registry_store_timeout=value))
+    assert (
+        f"mesos_master_registry_store_timeout: invalid value '{value}': expected a number with a unit" in said
+    ) is refused
+    assert ("mesos_master_registry_store_timeout" in said) is refused
