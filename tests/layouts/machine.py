@@ -89,7 +89,7 @@ def build(directory: Path, name: str) -> None:
     files = {
         "etc/os-release": OS_RELEASE,
         "etc/passwd": USERS,
-        "etc/group": re.sub(r"(?m)^(\w[\w-]*:x):\d+:(\d+):.*$", r"\1:\2:", USERS),
+        "etc/group": re.sub(r"(?m)^(\w[\w-]*:x):\d+:(\d+):.*$", r"\1:\2:", USERS).replace("nobody:", "nogroup:"),
         "etc/hostname": f"{name}\n",
         "etc/hosts": f"127.0.0.1\tlocalhost\n127.0.1.1\t{name}\n",
         "etc/machine-id": f"{abs(hash(name)):032x}"[:32] + "\n",
@@ -215,7 +215,7 @@ def add_users(_name: str, *words: str) -> int:
                 or "--dry-run" in words
             ):
                 continue
-            Path("/etc", file).write_text(text + line.format(100 + text.count("\n")))
+            Path("/etc", file).write_text(text + line.format(200 + text.count("\n")))
             sys.stderr.write(f"Creating {file} '{name}'.\n")
     return 0
 

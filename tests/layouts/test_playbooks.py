@@ -6,6 +6,8 @@ pytest --numprocesses 2 --dist loadgroup tests/layouts -m 'not operation'
 
 from __future__ import annotations
 
+import re
+
 import pytest
 from layouts.cluster import crashes
 from layouts.inventories import Layout
@@ -76,3 +78,6 @@ def test_playbook_works(cluster, playbook):
     if crashes(done.stdout + done.stderr) or not (free or ended):
         errors = said[max(said.find("[ERROR]"), 0) :][:1500]
         pytest.fail(f"aurora.cluster.{playbook} ended with {done.returncode}: {errors}{HELP}", pytrace=False)
+    if playbook == "site" and done.returncode == 0 and not first:
+        again = cluster.play(playbook, run)
+        assert (again.returncode, re.findall(r"changed=[1-9]", again.stdout)) == (0, []), again.stdout
