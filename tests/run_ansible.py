@@ -14,6 +14,7 @@ import importlib
 import json
 import os
 import shutil
+import signal
 import subprocess
 import sys
 import tempfile
@@ -28,10 +29,12 @@ CLONE_NEWNS = 0x20000
 @functools.cache
 def _server(_pid: int) -> subprocess.Popen:
     """Start the process, one for each process that runs tests."""
+    # Ansible reads some settings only on import, such as the colours that Molecule asks for.
+    inherited = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
     server = subprocess.Popen(
         [sys.executable, __file__],
         cwd=ROOT,
-        env={**os.environ, "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg")},
+        env={**inherited, "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg")},
         stdin=subprocess.PIPE,
         stdout=subprocess.PIPE,
         text=True,
@@ -46,10 +49,12 @@ def run_ansible(
     env: Mapping[str, str] | None = None,
     umask: int = -1,
     etc_hosts: Path | None = None,
+    timeout: int = 0,
 ) -> subprocess.CompletedProcess:
     """Run `ansible`, `ansible-inventory` or `ansible-playbook`, and return its exit status and its output as text.
 
     etc_hosts: a file that the run sees as /etc/hosts.
+    timeout: seconds after which the run is killed, or 0 for no limit.
     """
     sys.audit("subprocess.Popen", str(command[0]), command, cwd, env)  # as a start without this process does
     server = _server(os.getpid())
@@ -60,6 +65,7 @@ def run_ansible(
             "env": dict(os.environ if env is None else env),
             "umask": umask,
             "etc_hosts": str(etc_hosts or ""),
+            "timeout": timeout,
             "output": directory,
         }
         server.stdin.write(json.dumps(wanted) + "\n")
@@ -75,6 +81,7 @@ def _become(wanted: dict) -> None:
         file = os.open(path, os.O_RDWR | os.O_CREAT | os.O_APPEND, 0o600)
         os.dup2(file, number)
         os.close(file)
+    signal.alarm(wanted["timeout"])
     os.chdir(wanted["cwd"])
     os.environ.clear()
     os.environ.update(wanted["env"])

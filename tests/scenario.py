@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 import testinfra
+from run_ansible import run_ansible
 
 ROOT = Path(__file__).parents[1]
 # Without what Molecule sets, such as colours between the words and where collections are.
@@ -83,6 +84,10 @@ class Scenario:
         with urllib.request.urlopen(f"http://{self.addresses[name]}:{port}{path}", timeout=10) as answer:
             return json.load(answer)
 
+    def command(self, arguments: tuple[str | Path, ...], variables: dict | None) -> list[str | Path]:
+        given = ["-e", json.dumps(variables)] if variables else []
+        return ["ansible-playbook", *(f"--inventory={path}" for path in self.inventories), *arguments, *given]
+
     def start(
         self,
         *arguments: str | Path,
@@ -91,10 +96,8 @@ class Scenario:
         **environment: str,
     ) -> subprocess.Popen:
         """Start ansible-playbook, with its output in a pipe and as the leader of its own process group."""
-        if variables:
-            arguments += ("-e", json.dumps(variables))
         return subprocess.Popen(
-            ["ansible-playbook", *(f"--inventory={path}" for path in self.inventories), *arguments],
+            self.command(arguments, variables),
             cwd=cwd,
             env={**PLAIN, **environment},
             stdout=subprocess.PIPE,
@@ -122,7 +125,10 @@ class Scenario:
         timeout: int = 300,
         **environment: str,
     ) -> Run:
-        """Run ansible-playbook to its end."""
+        """Run ansible-playbook to its end. Only a run with other settings than the checkout's pays for a fresh start of Ansible."""
+        if cwd == ROOT and not environment:
+            done = run_ansible(self.command(arguments, variables), cwd=cwd, env=PLAIN, timeout=timeout)
+            return Run.read(done.returncode, done.stdout + done.stderr)
         process = self.start(*arguments, cwd=cwd, variables=variables, **environment)
         try:
             said = process.communicate(timeout=timeout)[0]
