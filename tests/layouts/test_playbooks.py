@@ -72,8 +72,8 @@ def test_playbook_works(cluster, playbook):
     run, first = RUNS[playbook], cluster.layout.state == "first run"
     done = cluster.play(playbook, run, *(["--check"] if first and playbook == "site" else []))
     said = " ".join(done.stdout.split() + done.stderr.split())
-    # What is not there may be refused, in words that are ours.
-    free = first or not cluster.layout.whole
+    # An operation may refuse a cluster that lacks what it needs, in our own words. `plan` and `site` must work on every layout.
+    free = (first or not cluster.layout.whole) and playbook not in BOTH
     ended = done.returncode != 0 and run.refuses in said if run.refuses else done.returncode == 0
     if crashes(done.stdout + done.stderr) or not (free or ended):
         errors = said[max(said.find("[ERROR]"), 0) :][:1500]
