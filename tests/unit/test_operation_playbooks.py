@@ -175,7 +175,10 @@ def test_a_restore_of_nothing_is_none(tmp_path):
     arguments = ["-e", "restore_from=saved", "-e", "restore_components=zookeper"]
     result = play(tmp_path, "restore", *arguments, groups="{zookeeper: {hosts: {here: }}}")
     said = " ".join(result.stdout.split())
-    assert "restore_components names zookeper. Set it to one or more of zookeeper, separated by commas" in said
+    assert (
+        "restore_components has invalid entries (zookeper). Set it to one or more of zookeeper, separated by commas"
+        in said
+    )
 
 
 @pytest.mark.ansible

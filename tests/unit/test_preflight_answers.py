@@ -26,7 +26,7 @@ def test_machines_that_do_not_answer_are_all_named(preflight):
     assert len(lines) == len(COMPONENTS)
     for number, group in enumerate(COMPONENTS, start=11):
         (line,) = [line for line in lines if line.startswith(f"host {group.replace('_', '-')}: ")]
-        assert f"unreachable at 127.0.0.{number} (" in line
+        assert f"does not answer at 127.0.0.{number} (" in line
 
 
 def test_an_inventory_of_names_that_are_in_dns(preflight):
@@ -83,7 +83,7 @@ def test_one_silent_machine_stops_the_run_for_all(preflight, tmp_path):
         lines = problems_in(preflight(change, playbook=str(playbook)))
     # This computer may not be what a machine should be, and says so for the others.
     (line,) = [line for line in lines if line.startswith("host mesos-slave: ")]
-    assert line.startswith("host mesos-slave: unreachable at 127.0.0.13 (")
+    assert line.startswith("host mesos-slave: does not answer at 127.0.0.13 (")
     assert not (tmp_path / "change").exists()
 
 

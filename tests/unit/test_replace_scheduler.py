@@ -45,7 +45,7 @@ def plan(directory: Path, port: int, config: dict, *arguments: str) -> subproces
     facts = {"aurora_cluster_aurora_scheduler": seen, "cacheable": True}
     look = {"hosts": "aurora_scheduler", "gather_facts": False, "tasks": [{"ansible.builtin.set_fact": facts}]}
     plays = yaml.safe_load((ROOT / "playbooks/replace_scheduler.yml").read_text())
-    [play] = [play for play in plays if play["name"] == "Save the jobs and plan"]
+    [play] = [play for play in plays if play["name"] == "Save the jobs and plan the migration"]
     play["become"] = False
     play["vars"]["__saved"] = str(directory / "saved")
     text = yaml.safe_dump([look, play]).replace(" tasks/refuse.yml", f" {ROOT}/playbooks/tasks/refuse.yml")

@@ -61,7 +61,7 @@ def test_a_machine_as_it_should_be():
         (
             "unreachable",
             'Data could not be sent to "a". Make sure this host can be reached over ssh: ssh: connect to host: refused',
-            "unreachable at 10.0.0.1 (ssh: connect to host: refused): start the machine",
+            "does not answer at 10.0.0.1 (ssh: connect to host: refused): start the machine",
         ),
         (
             "become",
@@ -124,7 +124,7 @@ def test_releases_that_are_taken(version):
         (
             "system",
             {"id": "debian", "version": "11", "name": "Debian 11"},
-            "unsupported operating system (Debian 11): use",
+            "runs Debian 11, which is not supported: use",
         ),
         (
             "system",
@@ -367,7 +367,7 @@ def test_where_clusterd_cannot_run(machine, variables, components, said):
 def test_a_system_that_is_not_supported_is_told_once():
     ubuntu = {"system": {"id": "ubuntu", "version": "22.04", "name": "Ubuntu 22.04"}}
     (line,) = said_of(ubuntu, {}, ["mesos_master", "mesos_slave"])[0]
-    assert line.startswith("host a: unsupported operating system (Ubuntu 22.04): use Debian 12 or 13")
+    assert line.startswith("host a: runs Ubuntu 22.04, which is not supported: use Debian 12 or 13")
 
 
 def test_a_proxy_that_refuses():
