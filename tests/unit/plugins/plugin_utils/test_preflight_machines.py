@@ -129,10 +129,14 @@ def test_releases_that_are_taken(version):
         (
             "system",
             {"id": "debian", "version": "", "name": "Debian trixie/sid"},
-            "unsupported operating system (Debian trixie/sid)",
+            "runs Debian trixie/sid, which is not supported",
         ),
-        ("system", {"id": "ubuntu", "version": "24.04", "name": "Ubuntu 24.04"}, "(Ubuntu 24.04): use Debian 12 or 13"),
-        ("system", {"id": "", "version": "", "name": ""}, "unsupported operating system (unknown)"),
+        (
+            "system",
+            {"id": "ubuntu", "version": "24.04", "name": "Ubuntu 24.04"},
+            "runs Ubuntu 24.04, which is not supported: use Debian 12 or 13",
+        ),
+        ("system", {"id": "", "version": "", "name": ""}, "runs an unknown operating system"),
         ("service_manager", "sysvinit", "unsupported service manager (sysvinit)"),
         (
             "user",
