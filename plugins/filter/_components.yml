@@ -7,7 +7,7 @@ DOCUMENTATION:
   description: [Internal to this collection.]
   options:
     _input:
-      description: V(all) components, those with V(daemons), the V(ensembles), whose members elect a leader, or the V(services), which have no play of their own.
+      description: V(all) components, those with V(daemons), the V(ensembles), whose members elect a leader, or the V(services) without a play of their own.
       type: str
       required: true
 EXAMPLES: ""
