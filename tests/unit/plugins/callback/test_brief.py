@@ -103,8 +103,7 @@ def play(tmp_path):
 def test_a_pipe_gets_what_changed_and_what_was_said(play, tmp_path):
     log = tmp_path / "whole.log"
     status, said = play(PLAYS, ANSIBLE_LOG_PATH=str(log))
-    # On a busy computer, ten seconds may pass without output. Then a progress line appears, with an empty line after it.
-    said = re.sub(r"\A(\[\d+:\d\d\] .* …\n)+\n", "", said)
+    shown = min(str(log), os.path.relpath(log, ROOT), key=len)  # relative where the checkout is near the log
     lines = [re.sub(r"\d+:\d\d|\d+ s", "N", line.rstrip()) for line in said.splitlines()]
     lines[3:5] = sorted(lines[3:5])  # whichever machine was quicker
     assert (status, lines) == (
@@ -117,7 +116,7 @@ def test_a_pipe_gets_what_changed_and_what_was_said(play, tmp_path):
             'two: hello "you"',
             "",
             "[N] Deploy: changed one in N",
-            f"[N] Done; changed one. The full output is in {log}.",
+            f"[N] Done; changed one. The full output is in {shown}.",
         ],
     )
     kept = log.read_text()
