@@ -5,6 +5,8 @@ all:
     instances_local_cluster: mol-grow
     instances_local_subnet: "{{ instances_local_cluster | aurora.cluster.local_subnet }}"
     instances_local_directory: /var/lib/aurora-cluster/{{ instances_local_cluster }}
+    # What ZooKeeper and Mesos depend on. The scenarios default and cloudstack install it on bare machines.
+    instances_local_packages: [default-jre-headless, libsasl2-modules, libsvn1, libzookeeper-java, python3-jinja2]
     hosts_block: mol-grow
     aurora_cluster_packages: {directory: "{{ inventory_dir }}/../../.cache/packages"}
 

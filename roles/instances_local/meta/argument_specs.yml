@@ -23,6 +23,13 @@ argument_specs:
         type: str
         choices: [bookworm, trixie]
         default: bookworm
+      instances_local_packages:
+        description:
+          - Further Debian packages that all new machines have from the start, such as V(vim).
+          - They are installed once, in a copy of the image. Existing machines do not get them.
+        type: list
+        elements: str
+        default: []
       instances_local_cgroups:
         description:
           - The cgroup versions that the machines have. V(host) for the versions of this computer, V(v2) for only version 2. Can be overridden per host.

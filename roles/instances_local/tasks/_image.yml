@@ -18,6 +18,13 @@
     stdin: "{{ __instances_local_recipe }}"
     creates: "{{ __instances_local_image }}"
 
+- name: "Install instances_local_packages in a copy of the image (first run only): {{ __instances_local_release }}"
+  ansible.builtin.command:
+    argv: "{{ ['flock', __instances_local_images ~ '/.lock', 'unshare', '--mount', 'sh', role_path ~ '/files/add_packages.sh',
+      __instances_local_image, __instances_local_own_image] + __instances_local_added }}"
+    creates: "{{ __instances_local_own_image }}"
+  when: __instances_local_added | length > 0
+
 - name: "Record the image path: {{ __instances_local_release }}"
   ansible.builtin.set_fact:
-    __instances_local_made: "{{ __instances_local_made | combine({__instances_local_release: __instances_local_image}) }}"
+    __instances_local_made: "{{ __instances_local_made | combine({__instances_local_release: __instances_local_own_image}) }}"

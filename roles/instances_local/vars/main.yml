@@ -31,6 +31,10 @@ __instances_local_packages:
   - python3-apt
   - systemd
   - systemd-sysv
+# What the inventory adds to them, as a list or as one line of names.
+__instances_local_added: "{{ [instances_local_packages] | flatten | join(' ') | regex_findall('[^\\s,]+') | unique | sort }}"
+__instances_local_own_image: "{{ __instances_local_image
+  ~ ('-' ~ (__instances_local_added | join(' ') | hash('sha256'))[:8] if __instances_local_added else '') }}"
 
 __instances_local_directories:
   - {path: "{{ __instances_local_images }}", owner: root, mode: "0755"}
