@@ -66,7 +66,8 @@ def build(directory: Path) -> Path:
     with tempfile.TemporaryDirectory() as place:
         output("ansible-galaxy", "collection", "build", "--output-path", place)
         (built,) = Path(place).glob("*.tar.gz")
-        with tarfile.open(built) as archive:
+        # Unpacked first, because each step back in a compressed file reads it again from its start.
+        with tarfile.open(fileobj=io.BytesIO(gzip.decompress(built.read_bytes()))) as archive:
             members = sorted(archive.getmembers(), key=lambda member: member.name)
             files = settled({member.name: archive.extractfile(member).read() for member in members if member.isfile()})
     packed = io.BytesIO()
