@@ -52,8 +52,16 @@ for version in 3.8 3.9 3.10 3.12 3.13; do
 done
 
 cd "$copy"
+sanity() { HOME="$home" PATH="$venv/bin:$bin:/usr/sbin:/usr/bin:/sbin:/bin" ansible-test sanity --color no "$@"; }
+
+# Garbage collection would take a quarter of the time of pylint and of the import tests.
+sanity --prime-venvs "$@" >"$log" 2>&1 || { cat "$log"; exit 1; }
+for packages in "$home"/.ansible/test/venv/*/*/*/lib/python*/site-packages; do
+  echo 'import gc; gc.set_threshold(100_000, 50, 100)' >"$packages/fewer-collections.pth"
+done
+
 status=0
-HOME="$home" PATH="$venv/bin:$bin:/usr/sbin:/usr/bin:/sbin:/bin" ansible-test sanity --color no "$@" 2>&1 | tee "$log" || status=$?
+sanity "$@" 2>&1 | tee "$log" || status=$?
 
 # Nothing tested must not look like all well.
 ran="$(grep -c '^Running sanity test' "$log" || true)"
