@@ -22,6 +22,7 @@ def run(tmp_path):
         for name in ("tools", "bin", "molecule/trial", ".cache"):
             (tmp_path / name).mkdir(parents=True)
         (tmp_path / "tools/molecule.sh").symlink_to(ROOT / "tools/molecule.sh")
+        (tmp_path / "tests").symlink_to(ROOT / "tests")
         (tmp_path / ".cache/collections").symlink_to(ROOT / ".cache/collections")
         (tmp_path / "molecule/trial/molecule.yml").write_text(f"env: {{CLUSTER: {cluster}}}\n")
         for name, words in {"molecule": said, "find": found}.items():
