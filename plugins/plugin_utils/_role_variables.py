@@ -19,6 +19,7 @@ from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
 from ansible.plugins.loader import filter_loader, test_loader
 from ansible.template import Templar
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._role_defaults import defaults
 from jinja2.nativetypes import NativeEnvironment, NativeTemplate
 from jinja2.runtime import Context, missing
@@ -163,7 +164,7 @@ def preload(roles: Iterable[str]) -> None:
         elif isinstance(value, str) and ("{{" in value or "{%" in value) and "lookup(" not in value:
             _compiled(value)
 
-    for role in roles:
+    for role in COMPONENTS:
         defaults(role)
     for role in ("_common", "hosts", *roles):
         for kind in ("defaults", "vars"):

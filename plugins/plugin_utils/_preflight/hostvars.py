@@ -71,6 +71,20 @@ def plain_variables(variables, names):
     return values
 
 
+def plain_in_turn(raw, names, loader, host):
+    """Return what plain_variables does, from the untemplated variables `raw`.
+
+    Ansible evaluates a variable again wherever a template mentions it. Here, later templates get the values that are already known.
+    """
+    known, values = dict(raw), {}
+    variables = HostVarsVars(known, loader, host)
+    for name in names:
+        values.update(plain_variables(variables, [name]))
+        if isinstance(values[name], (str, int)) and "{" not in str(values[name]):  # which Ansible could evaluate twice
+            known[name] = values[name]
+    return values
+
+
 def looked_at(name, known):
     """Whether a variable is read here. One that only begins like a role's may be of somebody else's roles, which know what it refers to."""
     return (
@@ -89,12 +103,11 @@ def plain_hosts(hostvars, groups, known):
     hosts, names = {}, {}
     wanted = {}
     for host in cluster_hosts(groups):
-        variables = hostvars[host]
-        for name in variables:
+        raw = hostvars.raw_get(host)
+        for name in raw:
             if name not in wanted:
                 wanted[name] = looked_at(name, known)
-        hosts[host] = plain_variables(variables, [name for name in variables if wanted[name]])
-        raw = hostvars.raw_get(host)
+        hosts[host] = plain_in_turn(raw, [name for name in raw if wanted[name]], hostvars._loader, host)
         # A role's own templates may look at other machines; what is read for other machines may not.
         looking = [
             name
@@ -104,7 +117,7 @@ def plain_hosts(hostvars, groups, known):
         if looking:
             own = HostVarsVars({**raw, "hostvars": hostvars}, hostvars._loader, host)
             hosts[host].update(plain_variables(own, looking))
-        names[host] = [name for name in variables if not name.startswith("ansible_")]
+        names[host] = [name for name in raw if not name.startswith("ansible_")]
         unresolved = {name: value for name, value in hosts[host].items() if isinstance(value, Unresolved)}
         if unresolved:
             explain(unresolved, raw, known)
