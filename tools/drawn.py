@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import re
 import sys
+import textwrap
 from collections.abc import Iterable
 from html import escape
 from pathlib import Path
@@ -71,7 +72,7 @@ def ports(page: str) -> str:
 def terminal(command: str, output: str) -> str:
     """Return a picture of a terminal with a command and what it printed."""
     whole = [f"$ {command}", *output.rstrip().splitlines()]
-    lines = [line[start : start + COLUMNS] for line in whole for start in range(0, max(1, len(line)), COLUMNS)]
+    lines = [part for line in whole for part in textwrap.wrap(line, COLUMNS, break_on_hyphens=False) or [""]]
     width = 8 * max(map(len, lines)) + 40
     parts = [
         '<g font-family="ui-monospace, Menlo, Consolas, \'DejaVu Sans Mono\', monospace" font-size="13" fill="#e6edf3">'
