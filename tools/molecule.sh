@@ -24,7 +24,7 @@ if [ "$#" -eq 0 ]; then
   export PYTEST_ADDOPTS="-m 'not operation' --durations=15" MEMBERS=one
   left_out=(aurora exoscale hosts partial sources)
   names=()
-  for name in ha secured cloudstack default grow molecule/*/; do # so that two at a time end together
+  for name in secured default cloudstack grow ha molecule/*/; do # so that two at a time end together
     name="$(basename "$name")"
     if [ -e "molecule/$name/molecule.yml" ] && [[ " ${names[*]} ${left_out[*]} " != *" $name "* ]]; then names+=("$name"); fi
   done
