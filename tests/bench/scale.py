@@ -167,6 +167,8 @@ class Simulation:
     def measure(self, number: int, agents: int, **environment: str) -> Cost:
         """Run an operation with so many more agents."""
         operation, kept = OPERATIONS[number], self.directory / f"answers{number}"
+        # The sample inventory names agents by this marker, which was removed with the recorded machines.
+        Path(f"/var/lib/aurora-cluster/{CLUSTER}/named-by-address").mkdir(parents=True, exist_ok=True)
         hosts = {
             f"{AGENT}{count}": {"ansible_host": f"10.190.{count // 250}.{count % 250}"}
             for count in range(1, agents + 1)
