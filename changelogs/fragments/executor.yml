@@ -5,6 +5,7 @@ minor_changes:
     above the sandbox, a task without a ``lifecycle`` is asked to end by HTTP, processes have 60 seconds to end, and what a run of a process leaves
     behind ends before the next one. Tasks that run keep their ways until the next update of their job.
 bugfixes:
+  - aurora-executor - when two tasks needed the same new image at the same moment, one could wait for eleven minutes and then fail.
   - aurora-executor - a task whose process Linux ended because the agent had no memory left is no longer said to have used too much.
   - aurora-executor - images whose layers are packed with zstd run.
   - aurora-executor - tasks are limited on machines with one more cgroup hierarchy, too.

@@ -2,6 +2,7 @@
 # ruff: noqa: F811 - a fixture that is imported has its name again as an argument
 """Tasks whose processes run in an image. The tests make their own; no registry is asked but one of theirs."""
 
+import fcntl
 import json
 import multiprocessing
 import os
@@ -274,6 +275,20 @@ def test_tasks_that_ask_at_once_unpack_once(registry, tmp_path, capsys):
     again = store_of(registry, tmp_path / "images").bring("shop/other")  # the same under another name
     assert (again.files, again.variables) == (*found, {"A": "b=c"})
     assert (tmp_path / "images").stat().st_mode & 0o777 == 0o700
+
+
+def test_a_task_that_was_about_to_unpack_takes_the_image_that_another_has_unpacked(registry, tmp_path, monkeypatch):
+    late, first = store_of(registry, tmp_path / "images"), store_of(registry, tmp_path / "images")
+    lock, brought = late.lock, []
+
+    def overtaken(name, place, kind):
+        if kind == fcntl.LOCK_EX:
+            brought.append(first.bring(name))
+            monkeypatch.setattr(store, "BRING", 1 - store.ANSWER)
+        return lock(name, place, kind)
+
+    late.lock = overtaken
+    assert [late.bring("shop/web:7")] == brought
 
 
 @pytest.mark.parametrize("kind", ["gzip", "zstd"])
