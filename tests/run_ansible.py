@@ -22,12 +22,13 @@ from pathlib import Path
 from ansible_client import ask
 
 HERE = Path(__file__).resolve().parent
+PREFIX = "run-ansible-"  # of a server's directory
 
 
 @functools.cache
 def _server(_pid: int) -> str:
     """Start a server for this process, and return the directory with its socket."""
-    directory = tempfile.mkdtemp(prefix="run-ansible-")
+    directory = tempfile.mkdtemp(prefix=PREFIX)
     # Ansible reads some settings only on import, such as the colours that Molecule asks for.
     inherited = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
     with socket.create_server(f"{directory}/socket", family=socket.AF_UNIX) as listener:

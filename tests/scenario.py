@@ -14,9 +14,11 @@ from pathlib import Path
 from typing import NamedTuple
 
 import testinfra
-from run_ansible import run_ansible
+from run_ansible import PREFIX, run_ansible
 
 ROOT = Path(__file__).parents[1]
+# Without run_ansible.py's stand-in for ansible-playbook: killing the stand-in would not end its run.
+os.environ["PATH"] = os.pathsep.join(place for place in os.get_exec_path() if not Path(place).name.startswith(PREFIX))
 # Without what Molecule sets, such as colours between the words and where collections are.
 PLAIN = {name: value for name, value in os.environ.items() if not name.startswith(("ANSIBLE_", "MOLECULE_"))}
 # Tests read what each task did, which the callback of ansible.cfg leaves out.
