@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Lets the tests' runs of Ansible share their work: packed modules, and the bytecode of modules, plugins and templates.
 
-Without bytecode, a machine compiles Ansible's library again for each task, which is half of what the task costs.
+Without bytecode, a machine compiles Ansible's library again for each task, which is two fifths of what a small task costs.
 This file relies on private parts of ansible-core. The scenario `default` deploys without it, as users do.
 """
 

@@ -54,7 +54,7 @@ done
 cd "$copy"
 sanity() { HOME="$home" PATH="$venv/bin:$bin:/usr/sbin:/usr/bin:/sbin:/bin" ansible-test sanity --color no "$@"; }
 
-# Garbage collection would take a quarter of the time of pylint and of the import tests.
+# Garbage collection would take a quarter of pylint's time.
 sanity --prime-venvs "$@" >"$log" 2>&1 || { cat "$log"; exit 1; }
 for packages in "$home"/.ansible/test/venv/*/*/*/lib/python*/site-packages; do
   echo 'import gc; gc.set_threshold(100_000, 50, 100)' >"$packages/fewer-collections.pth"

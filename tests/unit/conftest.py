@@ -15,7 +15,7 @@ from preflight import preflight_in
 # Tests read what each task did, which the callback of ansible.cfg leaves out.
 os.environ["ANSIBLE_STDOUT_CALLBACK"] = "ansible.builtin.default"
 
-# Fewer garbage collections, which would take a sixth of the time.
+# Each garbage collection scans all of Ansible, so collect less often.
 gc.set_threshold(100_000, 50, 100)
 
 # Before anything of the collection is imported: templates find no filter of one that came another way.
