@@ -139,14 +139,17 @@ def test_zookeeper_that_is_silent_is_told_in_time(announce, monkeypatch):
         assert announce(Register(place), **SOON).late.get(timeout=5) == f"ZooKeeper {place} did not respond."
 
 
-def test_zookeeper_without_room_for_more_connections_says_so(announce, installed, tmp_path):
+def test_zookeeper_without_room_for_more_connections_says_so(announce, aurora, installed, tmp_path):
     """It takes 60 from one address, and each announced task has one."""
     crowded = Cluster(tmp_path, installed)
     try:
         crowded.start_zookeeper("maxClientCnxns=1\n")
-        host, _colon, port = crowded.zk.partition(":")
-        with socket.create_connection((host, int(port))):
+        # A session proves that ZooKeeper has accepted this connection, and no longer counts the one that waited for its start.
+        other = aurora.zookeeper.connect(crowded.zk)
+        try:
             said = announce(Register(crowded.zk), **SOON).late.get(timeout=10)
+        finally:
+            other.stop()
         assert (
             said
             == f"ZooKeeper {crowded.zk} closed the connection; this agent may have too many open connections (maxClientCnxns)."
