@@ -22,6 +22,7 @@ export -f why
 if [ "$#" -eq 0 ]; then
   # These, whole operations, and three of each with TLS take longer than all else together: `make test-operations`. One needs a build of Aurora.
   export PYTEST_ADDOPTS="-m 'not operation' --durations=15" MEMBERS=one
+  unset PYTHONUNBUFFERED # with it, Python reads each local module from its pipe one byte at a time
   left_out=(aurora exoscale hosts partial sources)
   names=()
   for name in secured default cloudstack grow ha molecule/*/; do # so that two at a time end together
