@@ -199,6 +199,8 @@ class Cluster:
             "zookeeper",
             "java",
             "-Xmx128m",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",  # the optimising compiler would cost more than it saves
             "-cp",
             "/etc/zookeeper/conf:/usr/share/java/zookeeper.jar",
             "org.apache.zookeeper.server.quorum.QuorumPeerMain",
