@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import functools
 import hashlib
+import importlib
 import marshal
 import os
 import shutil
@@ -22,6 +23,7 @@ from types import SimpleNamespace
 import ansible
 from ansible import constants as C
 from ansible._internal._templating import _jinja_bits
+from ansible.config.manager import ConfigManager
 from ansible.executor import module_common
 from ansible.module_utils._internal._datatag import AnsibleTagHelper
 from ansible.parsing import dataloader
@@ -122,6 +124,14 @@ def copied(data):
     if isinstance(data, list):
         return AnsibleTagHelper.tag_copy(data, [copied(value) for value in data])
     return data
+
+
+def read_settings() -> None:
+    """Read the settings again, from this process's ansible.cfg and environment. Their definitions are kept, because parsing them is slow."""
+    former = C.config
+    ConfigManager._read_config_yaml_file = lambda _self, _path: former._base_defs
+    importlib.reload(C)
+    C.config._plugins = former._plugins
 
 
 def keep() -> None:

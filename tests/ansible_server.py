@@ -26,17 +26,16 @@ CLONE_NEWNS = 0x20000
 def preload() -> None:
     """Import what every run needs, and read what `preloaded` reads of the roles."""
     from ansible.parsing.dataloader import DataLoader
-    from ansible.plugins.loader import callback_loader, connection_loader, init_plugin_loader, strategy_loader
+    from ansible.plugins import loader
     from ansible.template import Templar, trust_as_template
     from ansible_cache import keep
 
     keep()
     for program in ("adhoc", "inventory", "playbook"):
         importlib.import_module(f"ansible.cli.{program}")
-    init_plugin_loader([])
-    callback_loader.get("ansible.builtin.default", class_only=True)
-    connection_loader.get("ansible.builtin.local", class_only=True)
-    strategy_loader.get("ansible.builtin.linear", class_only=True)
+    loader.init_plugin_loader([])
+    for kind in ("become", "callback", "connection", "inventory", "shell", "strategy"):
+        list(getattr(loader, f"{kind}_loader").all(class_only=True))
     Templar(DataLoader()).template(trust_as_template("{{ 'all' | aurora.cluster.preloaded }}"))
 
 
@@ -85,15 +84,15 @@ def become(connection: socket.socket) -> list[str]:
 
 def run(command: list[str]) -> None:
     """Run a command to its end, which is an exit of this process."""
-    from ansible import constants
     from ansible.cli.adhoc import AdHocCLI
     from ansible.cli.inventory import InventoryCLI
     from ansible.cli.playbook import PlaybookCLI
+    from ansible_cache import read_settings
 
     programs = {"ansible": AdHocCLI, "ansible-inventory": InventoryCLI, "ansible-playbook": PlaybookCLI}
 
     warnings.filterwarnings("ignore", message="AnsibleCollectionFinder has already been configured")
-    importlib.reload(constants)  # from the run's ansible.cfg and environment
+    read_settings()
     sys.argv = command
     programs[Path(command[0]).name].cli_executor(command)
 
