@@ -2,7 +2,7 @@
 """Lets the tests' runs of Ansible share their work: packed modules, and the bytecode of modules, plugins and templates.
 
 Without bytecode, a machine compiles Ansible's library again for each task, which is two fifths of what a small task costs.
-This file relies on private parts of ansible-core. The scenario `default` deploys without it, as users do.
+This file relies on private parts of ansible-core. The scenario `cloudstack` deploys without it, as users do.
 """
 
 from __future__ import annotations

@@ -79,10 +79,8 @@ for scenario in "$@"; do
     exit 1
   fi
   log=".cache/molecule/$scenario.log"
-  # One scenario deploys with Ansible as users have it. The others save its start and share its work, unless they bring another Ansible.
-  warm=(python tests/run_ansible.py)
-  [ "$scenario" != default ] || warm=()
-  "${warm[@]}" molecule test --scenario-name "$scenario" 2>&1 | tee "$log"
+  # The runs of Ansible share their work, unless the scenario brings its own Ansible: cloudstack deploys with an unchanged one, as users do.
+  python tests/run_ansible.py molecule test --scenario-name "$scenario" 2>&1 | tee "$log"
   # Counted to the end: a grep that leaves at the first match would break the pipe, which pipefail takes for a failure.
   passed="$(sed 's/\x1b\[[0-9;]*m//g' "$log" | grep -cE '(^|[^0-9])[1-9][0-9]* passed' || true)"
   if [ "$passed" -eq 0 ]; then

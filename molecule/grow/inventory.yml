@@ -7,6 +7,7 @@ all:
     instances_local_directory: /var/lib/aurora-cluster/{{ instances_local_cluster }}
     # What ZooKeeper and Mesos depend on. The scenarios default and cloudstack install it on bare machines.
     instances_local_packages: [default-jre-headless, libsasl2-modules, libsvn1, libzookeeper-java, python3-jinja2]
+    zookeeper_java_options: -Xms128m -Xmx256m -XX:TieredStopAtLevel=1 # it does not run long enough for the optimising compiler
     hosts_block: mol-grow
     aurora_cluster_packages: {directory: "{{ inventory_dir }}/../../.cache/packages"}
 
