@@ -25,7 +25,7 @@ if [ "$#" -eq 0 ]; then
   unset PYTHONUNBUFFERED # with it, Python reads each local module from its pipe one byte at a time
   left_out=(aurora exoscale hosts partial sources)
   names=()
-  for name in secured default cloudstack grow ha molecule/*/; do # so that two at a time end together
+  for name in secured default grow cloudstack ha molecule/*/; do # so that two at a time end together
     name="$(basename "$name")"
     if [ -e "molecule/$name/molecule.yml" ] && [[ " ${names[*]} ${left_out[*]} " != *" $name "* ]]; then names+=("$name"); fi
   done

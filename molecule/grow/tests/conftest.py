@@ -11,7 +11,8 @@ from scenario import Scenario
 HERE = Path(__file__).parents[1]
 CLUSTER = Scenario("mol-grow", HERE / "inventory.yml")
 NAMES = ["one", "two", "three"]
-ZOOKEEPER = "java -XX:TieredStopAtLevel=1 -cp /usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar org.apache.zookeeper.ZooKeeperMain -server one:2181"
+JARS = "/usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar"
+ZOOKEEPER = f"java -XX:TieredStopAtLevel=1 -cp {JARS} org.apache.zookeeper.ZooKeeperMain -server one:2181"
 
 
 def znode(command: str) -> str:
