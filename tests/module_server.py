@@ -22,7 +22,8 @@ READ_AT_START = ("PYTHON", "LANG", "LC_", "LD_", "TZ")
 
 def delegate(version: str, zip_data: str, params: str, **arguments: object) -> None:
     """Run a module in a server, and exit with its status. If there is no server, start one for the next module, and return."""
-    if os.geteuid() != 0 or sys.argv[1:]:  # the module that supervises `async` tasks has arguments
+    # The module that supervises `async` tasks has arguments. The pretended machines of tests/layouts have imported Ansible themselves.
+    if os.geteuid() != 0 or sys.argv[1:] or "ansible" in sys.modules:
         return
     # A fork cannot take these over from its client, so clients that differ in them have different servers.
     variables = sorted(item for item in os.environ.items() if item[0].startswith(READ_AT_START))
