@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import sys
 import tempfile
 import time
@@ -52,10 +53,11 @@ def test_a_killed_module_fails_its_task():
 
 
 def test_a_module_ends_with_its_client(tmp_path):
-    task = {"shell": f"echo $PPID >{tmp_path}/pid; sleep 30", "async": 5, "poll": 1}
+    task = {"shell": f"echo $PPID >{tmp_path}/pid; sleep 40", "async": 10, "poll": 1}
     (tmp_path / "play.yml").write_text(json.dumps([{"hosts": "localhost", "gather_facts": False, "tasks": [task]}]))
     done = run_ansible(["ansible-playbook", *HERE, tmp_path / "play.yml"])
-    assert "did not complete within the requested time" in done.stdout, done.stdout
+    # Either the controller or the machine reports it first.
+    assert re.search("did not complete within the requested time|Timeout exceeded", done.stdout), done.stdout
     module = Path("/proc", (tmp_path / "pid").read_text().strip())
     end = time.monotonic() + 10
     while module.exists():
