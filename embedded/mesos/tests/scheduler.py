@@ -15,6 +15,7 @@ class Scheduler:
 
     def __init__(self, master: str, user: str, **info):
         self.master = master
+        self.offers: list[dict] = []  # unanswered offers: the master does not offer their resources again
         self.stream = http.client.HTTPConnection(master, timeout=20)
         info = {"user": user, "name": "test", "checkpoint": True, "failover_timeout": 30, **info}
         self.stream.request(
@@ -56,13 +57,19 @@ class Scheduler:
             event = self.event()
             if event["type"] == "ERROR":
                 raise RuntimeError(event["error"]["message"])
+            if event["type"] == "OFFERS":
+                self.offers += event["offers"]["offers"]
+            if event["type"] == "RESCIND":
+                self.offers = [offer for offer in self.offers if offer["id"] != event["rescind"]["offer_id"]]
             if event["type"] == kind:
                 return event
         raise TimeoutError(f"no {kind} within {limit} s")
 
     def launch(self, task_id: str, command: dict, name: str | None = None, **more) -> dict:
-        """Accepts the next offer with a command task; returns the offer."""
-        offer = self.wait_for("OFFERS")["offers"]["offers"][0]
+        """Accepts the oldest offer with a command task; returns the offer."""
+        if not self.offers:
+            self.wait_for("OFFERS")
+        offer = self.offers.pop(0)
         resources = [{"name": n, "type": "SCALAR", "scalar": {"value": v}} for n, v in (("cpus", 0.1), ("mem", 32))]
         task = {
             "task_id": {"value": task_id},

@@ -40,6 +40,21 @@ def test_a_task_runs_and_its_line_is_read_back(cluster):
         assert "Hello World\n" in cluster.read(scheduler, "hello", "stdout")
 
 
+def test_a_second_task_runs_beside_the_first(cluster):
+    with cluster.scheduler() as scheduler:
+        scheduler.launch("first", {"value": "sleep 60"})
+        # The offer comes before the update, as it can on a busy computer.
+        wait_for(
+            "the rest is offered",
+            lambda: [f for f in cluster.get("/frameworks")["frameworks"] if f["tasks"] and f["offers"]],
+        )
+        scheduler.updates("first", "TASK_RUNNING")
+        scheduler.launch("second", {"value": "true"})
+        scheduler.updates("second", "TASK_FINISHED")
+        tasks = {task["id"]: task["state"] for task in cluster.get("/tasks")["tasks"]}
+        assert tasks["first"] == "TASK_RUNNING"
+
+
 def test_a_command_without_a_shell_gets_its_arguments(cluster):
     with cluster.scheduler() as scheduler:
         command = {"shell": False, "value": "/bin/echo", "arguments": ["echo", "$HOME", "a b"]}
