@@ -25,6 +25,7 @@ def run(
     unwanted: list[str] = (),
     others: dict | None = None,
     umask: int = -1,
+    state: str = "present",
     **how,
 ) -> dict:
     options = {
@@ -33,6 +34,7 @@ def run(
         "others": others or {},
         "masked": list(masked),
         "unwanted": list(unwanted),
+        "state": state,
     }
     done = subprocess.run(
         [sys.executable, ROOT / "plugins/modules/component_files.py"],
@@ -194,3 +196,13 @@ def test_a_unit_that_is_not_wanted_any_more_is_stopped_and_removed(unit, tmp_pat
     assert (unit.exists(), settings.exists()) == (False, False)
     assert not run({}, unwanted=[unit.name])["changed"]
     assert (tmp_path / "asked").read_text() == f"disable --now {unit.name}\n"
+
+
+def test_a_drop_in_directory_is_deleted_with_its_last_file(tmp_path):
+    ours = ["only-ours.service.d/clean-up.conf", "shared.service.d/clean-up.conf", "default/settings"]
+    files = {str(tmp_path / path): {"content": "", "mode": "0644", **ME} for path in ours}
+    run(files)
+    (tmp_path / "shared.service.d/override.conf").touch()
+    assert set(run(files, state="absent")["written"]) == set(files)
+    left = sorted(str(path.relative_to(tmp_path)) for path in tmp_path.rglob("*"))
+    assert left == ["default", "shared.service.d", "shared.service.d/override.conf"]
