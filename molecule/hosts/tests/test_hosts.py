@@ -102,7 +102,7 @@ def test_an_unreachable_machine_is_listed_and_a_removed_one_is_not(machines, tmp
     ghost = tmp_path / "ghost.yml"
     ghost.write_text(yaml.safe_dump({"aurora_cluster": {"hosts": {"ghost": {"ansible_host": f"{SUBNET}.99"}}}}))
     output = play("-i", str(ghost), "-T", "2", expected=4)
-    assert re.search(r"ghost *: ok=1 .* unreachable=1", output), output
+    assert re.search(r"ghost *: ok=0 .* unreachable=1", output), output
     for machine in machines.values():
         assert machine.check_output("getent hosts ghost").split()[0] == f"{SUBNET}.99"
     play()
