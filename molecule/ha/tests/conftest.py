@@ -31,7 +31,7 @@ def master_mode(name: str) -> str:
         metrics = THREE.get(name, 5050, "/metrics/snapshot")
     except OSError:
         return "down"
-    return "leader" if metrics["master/elected"] == 1 else "follower"
+    return {1: "leader", 0: "follower", None: "none"}[metrics.get("master/elected")]  # a starting master lacks it
 
 
 def scheduler_mode(name: str) -> str:

@@ -109,9 +109,9 @@ def test_nothing_is_restarted_where_a_machine_did_not_get_its_packages():
     before = {unit: starts(unit) for unit in MEMBERS}
     version = "{{ '9.9.9' if inventory_hostname == 'two' else '1.11.0-3' }}"
     variables = {"mesos_master_package_version": version, "mesos_master_options": {"offer_timeout": "4mins"}}
-    # Preflight, which site begins with, would find that the package is not there.
+    # Preflight would find that the package is not there.
     playbooks = ["playbooks/install.yml", "playbooks/mesos_master.yml"]
-    run = THREE.play(*playbooks, "--limit", "one,two,three", variables=variables)
+    run = THREE.play(*playbooks, "--limit", "one,two,three", "--skip-tags", "preflight", variables=variables)
     assert run.status != 0
     assert "two: failed to install the mesos_master package mesos 9.9.9 (mesos_master_package_name" in run.words
     assert (run.changed["one"], run.changed["three"]) == (0, 0)
@@ -160,8 +160,10 @@ class Watch(threading.Thread):
         return self
 
     def __exit__(self, *_error) -> None:
+        watching = self.is_alive()
         self.over.set()
         self.join()
+        assert watching, "the watch failed before the run ended"
 
 
 @pytest.mark.parametrize(
