@@ -140,9 +140,9 @@ def test_a_plan_tells_by_its_exit_code_whether_there_is_something_to_do(before):
 @pytest.mark.operation
 def test_a_canary_that_does_not_come_back_ends_the_roll_at_once(before):
     """Mesos would refuse another isolation; the canary's unit ends again and again, and the other agents are not touched."""
-    run = CLUSTER.play(
-        "playbooks/mesos_slave.yml", variables={"mesos_slave_options": {"fetcher_cache_size": "nonsense"}}
-    )
+    refused_by_mesos = {"mesos_slave_options": {"fetcher_cache_size": "nonsense"}}
+    # Preflight would refuse the value too.
+    run = CLUSTER.play("playbooks/mesos_slave.yml", "--skip-tags", "preflight", variables=refused_by_mesos)
     try:
         assert run.status != 0
         assert "stopped waiting because mesos-agent.service has failed or keeps restarting" in run.words
