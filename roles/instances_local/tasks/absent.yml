@@ -28,6 +28,13 @@
       - --directory={{ instances_local_directory }}
     removes: "{{ instances_local_directory }}"
 
+- name: Remove the bridge's firewall rules
+  ansible.builtin.command:
+    argv: [sh, "{{ role_path }}/files/allow.sh", remove, "{{ __instances_local_bridge }}", "{{ instances_local_cache_address }}",
+           "{{ instances_local_cache_port }}"]
+  register: __instances_local_allowed
+  changed_when: __instances_local_allowed.stdout | length > 0
+
 - name: Remove the bridge
   ansible.builtin.command:
     argv: [ip, link, delete, dev, "{{ __instances_local_bridge }}"]
