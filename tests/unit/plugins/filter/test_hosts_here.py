@@ -4,11 +4,9 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.filter.hosts_here import FilterModule
 from ansible_collections.aurora.cluster.plugins.module_utils._hosts.seen import machine
+from ansible_collections.aurora.cluster.plugins.plugin_utils._hosts_here import hosts_here
 from jinja2 import Undefined
-
-hosts_here = FilterModule().filters()["hosts_here"]
 
 
 @pytest.mark.parametrize(
@@ -42,7 +40,7 @@ def test_a_host_that_is_this_computer_is_known(variables, expected):
 def test_a_host_at_an_address_of_this_computer_is_known(monkeypatch):
     """A loopback address stands for one that others reach this computer at."""
     monkeypatch.setattr(
-        "ansible_collections.aurora.cluster.plugins.filter.hosts_here.is_loopback", lambda _address: False
+        "ansible_collections.aurora.cluster.plugins.plugin_utils._hosts_here.is_loopback", lambda _address: False
     )
     hostvars = {
         "127.0.0.1": {},

@@ -5,7 +5,11 @@ from __future__ import annotations
 
 import pytest
 from ansible.errors import AnsibleError
-from ansible_collections.aurora.cluster.plugins.filter.machine_updates import deadline, machine_turns, package_versions
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.machine_updates import (
+    deadline,
+    machine_turns,
+    package_versions,
+)
 
 
 def test_a_time_of_day_is_the_next_one():

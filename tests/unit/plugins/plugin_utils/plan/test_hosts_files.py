@@ -3,8 +3,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.aurora.cluster.plugins.filter.hosts_of_plays import hosts_left_out
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import differing
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_of_plays import hosts_left_out
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import table
 
 GROUPS = {"aurora_cluster": ["zk1", "agent1", "agent2"]}

@@ -1,0 +1,82 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Select the machines for a play: machines that preflight has not fully inspected (plugins/action/machine_info.py), and machines that hold the lock."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES
+from ansible_collections.aurora.cluster.plugins.plugin_utils._extra_vars import require_whole
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw, telling
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import PLAN
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import NEW
+
+LEAVING = "aurora_cluster_leaving"
+
+
+def _asked(variables: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return preflight's result, or {} if a plan has already used it. Applying that plan may have changed the machine."""
+    answer = variables.get("_common_machine") or {}
+    return answer if answer.get("asked", 0) > variables.get("__aurora_cluster_planned", 0) else {}
+
+
+def unseen(
+    hosts: list[str],
+    hostvars: Any,
+    groups: Mapping[str, list[str]],
+    components: list[str],
+    operation: str = "",
+) -> dict[str, list[str]]:
+    """Return host -> components that still need inspection: the host's own components, and all ensembles if it may be a leaving member."""
+    found = {}
+    for host in hosts:
+        seen = _asked(raw(hostvars, host)).get("ansible_facts", {})
+        everywhere = operation == "resize" or host in groups.get(LEAVING, [])
+        own = [component for component in COMPONENTS if host in groups.get(component, [])]
+        # An ensemble that is not in the inventory neither gains nor loses members.
+        present = {name for name in ENSEMBLES if name in groups} if everywhere else set()
+        wanted = [component for component in components if component in own or component in present]
+        if left := [component for component in wanted if f"aurora_cluster_{component}" not in seen]:
+            found[host] = left
+    return found
+
+
+def hosts_files_to_write(hosts: list[str], hostvars: Any) -> list[str]:
+    """Return the hosts whose hosts files are not known to match what the role hosts would write."""
+    answers = {host: raw(hostvars, host).get("_common_machine") or {} for host in hosts}
+    return [host for host, answer in answers.items() if not (answer.get("hosts") or {}).get("as_wanted")]
+
+
+def hosts_left_out(hostvars: Any, groups: Mapping[str, list[str]]) -> dict[str, list[str]]:
+    """Return machine of this run -> machines whose hosts files it writes. These are outside --limit, and lack the name of a new machine."""
+    plans = (raw(hostvars, host).get(PLAN) for host in hostvars)
+    rows: list[dict[str, str]] = next((plan["rows"] for plan in plans if plan), [])
+    return telling(hostvars, groups, {row["host"] for row in rows if row["state"] == NEW})
+
+
+def lock_hosts(hostvars: Any, groups: Mapping[str, list[str]], variable: str) -> list[str] | str:
+    """Return the hosts that hold the lock, among the hosts that have the variable set.
+
+    Ensemble members are preferred, because there are few. If no member has the variable set, all of these hosts hold the lock.
+    """
+    there = [host for host in groups.get("aurora_cluster", []) if raw(hostvars, host).get(variable)]
+    few = {host for component in ENSEMBLES for host in groups.get(component, [])}
+    return [host for host in there if host in few] or there or "all:!all"
+
+
+def silent_daemons(members: Mapping[str, Mapping[str, Mapping[str, Any]]]) -> list[dict[str, str]]:
+    """Return daemon, host and unit of each daemon that the module cluster_state found unhealthy."""
+    return [
+        {"daemon": component, "host": host, "unit": COMPONENTS[component].units[0]}
+        for component, answers in members.items()
+        for host, answer in answers.items()
+        if not answer["healthy"]
+    ]
+
+
+def with_whole_values(hosts: str) -> str:
+    """Return the hosts of a playbook's first play unchanged. Fail if part of a value given with -e would be lost."""
+    require_whole()
+    return hosts

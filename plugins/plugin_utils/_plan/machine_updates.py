@@ -1,0 +1,72 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The plan of aurora.cluster.update_machines, from the machines' reports."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from datetime import datetime, timedelta
+from typing import Any
+
+from ansible.errors import AnsibleError
+from ansible.module_utils.parsing.convert_bool import boolean
+from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
+from ansible_collections.aurora.cluster.plugins.module_utils._computer import computer
+from ansible_collections.aurora.cluster.plugins.plugin_utils._endpoints import agent_names
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import machines
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import leads
+
+SEEN = "__aurora_cluster_waiting"
+PLAN = "__aurora_cluster_updates"
+
+
+def package_versions(facts: Mapping[str, Any]) -> dict[str, str]:
+    """Return package -> the versions that the inventory allows, from the facts about a machine's components."""
+    programs = [
+        program
+        for name, seen in facts.items()
+        if name.startswith("aurora_cluster_")
+        for program in seen["wanted"]["programs"]
+    ]
+    return {program["name"]: program["version"] for program in programs if program.get("version")}
+
+
+def machine_plan(
+    hosts: list[str], hostvars: Mapping[str, Any], groups: Mapping[str, list[str]], state: Mapping[str, Any]
+) -> dict[str, Any]:
+    """Return the plan (plugin_utils/_plan/machines.py). state: what the module cluster_state returned."""
+    leaders = {
+        host: sum(host in (groups.get(component) or []) and leads(hostvars[host], component) for component in ENSEMBLES)
+        for host in hosts
+    }
+    names = {agent["name"] for agent in state["agents"] if agent["drained"]}
+    drained = [host for host in hosts if agent_names([host], hostvars)[0] in names]
+    given = hostvars[hosts[0]]
+    wish = machines.Wish(
+        str(given.get("update_machines_reboot", machines.NEEDED)),
+        str(given.get("update_machines_release") or ""),
+        boolean(given.get("update_machines_outage", False)),
+    )
+    looks = {host: hostvars[host][SEEN] for host in hosts}
+    return machines.plan(looks, groups, leaders, drained, wish, computer())
+
+
+def machine_turns(hostvars: Mapping[str, Any], turn: str) -> list[str] | str:
+    """Return the hosts of a play, in their order. Without hosts, return a pattern that matches nothing and causes no warning."""
+    plan: Mapping[str, Any] = next((hostvars[host][PLAN] for host in hostvars if PLAN in hostvars[host]), {"rows": {}})
+    return [host for host, row in plan["rows"].items() if row["turn"] == turn] or "all:!all"
+
+
+def deadline(until: str, now: str) -> str:
+    """Return the next time at which a clock shows HH:MM, in the form in which `now` is given; empty without `until`."""
+    if not until:
+        return ""
+    found = re.fullmatch(r"([01]?\d|2[0-3]):([0-5]\d)", until.strip())
+    if not found:
+        raise AnsibleError(
+            f"Nothing has been changed. update_machines_until ({until}) is not a valid time. Use a quoted HH:MM value such as '05:00'."
+        )
+    begin = datetime.fromisoformat(now)
+    end = begin.replace(hour=int(found[1]), minute=int(found[2]), second=0, microsecond=0)
+    return (end if end > begin else end + timedelta(days=1)).isoformat()

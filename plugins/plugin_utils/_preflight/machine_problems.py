@@ -1,0 +1,50 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Find problems on the machines before any of them is changed."""
+
+from __future__ import annotations
+
+from ansible.errors import AnsibleError
+from ansible.utils.display import Display
+from ansible_collections.aurora.cluster.plugins.module_utils import _renamed
+from ansible_collections.aurora.cluster.plugins.plugin_utils import _former_answers
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.hostvars import (
+    plain_groups,
+    plain_hosts,
+    plain_variables,
+)
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.machines import check_machine
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.names import READ, left_out
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems, cluster_hosts
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.roles import load_roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.warnings import warn
+
+
+def machine_problems(hostvars, groups, hosts=None, seen=None):
+    if isinstance(hosts, str):  # the places of both were others
+        hosts, seen = seen, hosts
+    if hosts is None:
+        raise AnsibleError("machine_problems requires the list of inspected machines: pass ansible_play_hosts_all")
+    groups = plain_groups(groups)
+    known = load_roles()
+    variables, _names = plain_hosts(hostvars, groups, known)
+    problems, warnings = Problems(hosts), Problems(hosts)
+    if seen is not None:
+        _renamed.current("filter", "machine_problems(groups, seen, hosts)", Display().deprecated)
+        for host in hosts:
+            _former_answers.check(seen, hostvars[host], host, variables, groups, known.defaults, problems)
+        return problems.lines()
+    for host in hosts:
+        machine = hostvars[host]["_common_machine"]
+        check_machine(machine, host, variables, groups, known.defaults, problems, warnings)
+        for text in machine.get("objections", []):
+            problems.add(text, host)
+    for line in warnings.lines():
+        warn(line)
+    return problems.lines()
+
+
+def machines_without_address(hostvars, groups):
+    """Return the machines that hosts files leave out."""
+    hosts = cluster_hosts(plain_groups(groups))
+    return left_out({host: plain_variables(hostvars[host], READ) for host in hosts})
