@@ -28,6 +28,8 @@ CONTROLLERS = frozenset(
         "rdma",
     ]
 )
+# The hierarchies of cgroup version 1 that Mesos needs.
+CONTROLLERS = ("cpu", "cpuacct", "freezer", "memory")
 
 
 def parse_address(text: str) -> str:

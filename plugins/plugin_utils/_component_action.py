@@ -9,8 +9,8 @@ from typing import Any
 from ansible.utils.display import Display
 from ansible_collections.aurora.cluster.plugins.module_utils._renamed import tell
 from ansible_collections.aurora.cluster.plugins.plugin_utils._component import Component
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
 from ansible_collections.aurora.cluster.plugins.plugin_utils._objections import objections
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.hostvars import plain
 from ansible_collections.aurora.cluster.plugins.plugin_utils._role_variables import RoleVariables
 from ansible_collections.aurora.cluster.plugins.plugin_utils._unforeseen import Action
 

@@ -8,10 +8,9 @@ import re
 from collections.abc import Mapping
 
 from ansible.utils.display import Display
-from ansible_collections.aurora.cluster.plugins.module_utils._machine import writable_controllers
+from ansible_collections.aurora.cluster.plugins.module_utils._machine import CONTROLLERS, writable_controllers
 from ansible_collections.aurora.cluster.plugins.module_utils._renamed import current
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import aligned
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.machines import CONTROLLERS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._shown import machines
 
 

@@ -4,9 +4,9 @@
 
 from __future__ import annotations
 
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.hostvars import plain_groups, plain_hosts
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.roles import effective_value, load_roles
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.sources import programs, released
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import programs, released
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain_groups, plain_hosts
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import effective_value, load_roles
 from ansible_collections.aurora.cluster.plugins.plugin_utils._scheduler_kind import JAVA_PACKAGES
 
 # Ansible's module for apt needs it, and a small Debian lacks it.

@@ -9,8 +9,8 @@ from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._endpoints import Groups, setting
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import has_observer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.ports import has_observer
 
 UNITS = frozenset(COMPONENTS["cluster_monitoring"].ports.values())
 

@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from ansible.module_utils import urls
 from ansible_collections.aurora.cluster.plugins.module_utils import _debs, _text_file
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.debs import (
+from ansible_collections.aurora.cluster.plugins.plugin_utils._deb_control import (
     HEADER,
     MAGIC,
     BadPackage,

@@ -63,3 +63,14 @@ def test_only_the_cards_are_keyed_by_component():
         if path.stem not in COMPONENTS and re.search(rf"^({'|'.join(COMPONENTS)}):", path.read_text(), re.MULTILINE)
     ]
     assert [table for table in tables if not table.startswith("module_utils/_components:")] + lists == []
+
+
+def test_preflight_is_not_a_library():
+    """Its neighbours call preflight through three files. Code that both need is in plugin_utils or _inventory."""
+    inside = "plugin_utils/_preflight/"
+    used = {other for name, others in IMPORTS.items() if not name.startswith(inside) for other in others}
+    assert {name.removeprefix(inside) for name in used if name.startswith(inside)} == {
+        "asked",
+        "cluster_problems",
+        "machine_problems",
+    }

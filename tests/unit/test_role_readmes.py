@@ -10,7 +10,8 @@ import pytest
 import yaml
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.plugin_utils import _archives
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import roles, sources
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import sources
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.variables import (
     check_names,

@@ -12,8 +12,9 @@ from ansible_collections.aurora.cluster.plugins.module_utils._hosts.entries impo
     check_address,
     machine_address,
 )
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import cluster_hosts
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.names import without_address
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Unresolved, cluster_hosts
 
 
 def home_addresses(variables):

@@ -4,20 +4,22 @@
 
 from __future__ import annotations
 
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import cluster_hosts
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain_groups, plain_hosts
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import load_roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.written import check_attributes
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.agreement import (
     check_agreement,
     check_packaged_executor,
     check_spare_members,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.directories import check_archives
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.hostvars import plain_groups, plain_hosts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.inventory import (
     check_inventory,
     misspelt_groups,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.names import check_left_out, check_named
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems, cluster_hosts
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.roles import load_roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.sources import (
     check_files,
     check_sources,
@@ -28,8 +30,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.variable
     check_names,
     check_role_variables,
 )
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.warnings import warn
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.written import check_attributes
+from ansible_collections.aurora.cluster.plugins.plugin_utils._warnings import warn
 
 
 def inventory_problems(hostvars, groups, chosen):

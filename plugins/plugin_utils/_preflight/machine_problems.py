@@ -7,17 +7,18 @@ from __future__ import annotations
 from ansible.errors import AnsibleError
 from ansible.utils.display import Display
 from ansible_collections.aurora.cluster.plugins.module_utils import _renamed
-from ansible_collections.aurora.cluster.plugins.plugin_utils import _former_answers
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.hostvars import (
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import cluster_hosts
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import (
     plain_groups,
     plain_hosts,
     plain_variables,
 )
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import load_roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import former_answers
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.machines import check_machine
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.names import READ, left_out
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems, cluster_hosts
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.roles import load_roles
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.warnings import warn
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
+from ansible_collections.aurora.cluster.plugins.plugin_utils._warnings import warn
 
 
 def machine_problems(hostvars, groups, hosts=None, seen=None):
@@ -32,7 +33,7 @@ def machine_problems(hostvars, groups, hosts=None, seen=None):
     if seen is not None:
         _renamed.current("filter", "machine_problems(groups, seen, hosts)", Display().deprecated)
         for host in hosts:
-            _former_answers.check(seen, hostvars[host], host, variables, groups, known.defaults, problems)
+            former_answers.check(seen, hostvars[host], host, variables, groups, known.defaults, problems)
         return problems.lines()
     for host in hosts:
         machine = hostvars[host]["_common_machine"]

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible.module_utils.parsing.convert_bool import boolean
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.words import misspelt
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import misspelt
 
 # ZooKeeper hands names that it does not know to its plug-ins, so only a slip or two is taken for one. systemd reads no others at all.
 PLUG_INS = "zookeeper_options"

@@ -4,27 +4,6 @@
 
 from __future__ import annotations
 
-from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
-
-TOP_GROUP = "aurora_cluster"
-# Machines that leave the cluster once aurora.cluster.resize has stopped their daemons.
-LEAVING_GROUP = "aurora_cluster_leaving"
-# One variable names an external ZooKeeper for all components. Clients also find the schedulers through it.
-FOREIGN_ZOOKEEPER = "aurora_cluster_zookeeper"
-
-
-class Unresolved:
-    """A variable's value that cannot be resolved before its role runs, and the reason."""
-
-    def __init__(self, reason="", unknown=(), encrypted=(), final=False):
-        self.reason = reason  # Ansible's error message
-        self.unknown = list(unknown)  # names it refers to that nothing sets
-        self.encrypted = list(encrypted)  # encrypted variables it refers to, or itself
-        self.final = final  # whether it stays unresolved even with role defaults, facts and the like
-        self.facts = []  # facts it refers to that have not been gathered
-        self.late = []  # names it refers to that only its role knows
-        self.known = []  # candidates for what the unknown names were meant to be
-
 
 class Problems:
     """Problems in the order they were found, each with the hosts that share it."""
@@ -67,11 +46,3 @@ def as_int(value):
         return int(str(value))
     except ValueError:
         return None
-
-
-def cluster_hosts(groups):
-    """Return the machines of the cluster in the inventory's order."""
-    members = dict.fromkeys(groups.get(TOP_GROUP, []))
-    for group in COMPONENTS:
-        members.update(dict.fromkeys(groups.get(group, [])))
-    return list(members)

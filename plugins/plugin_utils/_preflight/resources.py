@@ -8,8 +8,8 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.words import misspelt
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.written import spelling
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import misspelt
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.written import spelling
 
 RESOURCES = ("cpus", "disk", "gpus", "mem", "ports")
 # Other words for them, which are no slips.

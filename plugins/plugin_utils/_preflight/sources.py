@@ -12,17 +12,19 @@ from collections import defaultdict
 
 from ansible_collections.aurora.cluster.plugins.module_utils import _debs
 from ansible_collections.aurora.cluster.plugins.plugin_utils import _archives, _mesos
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.debs import BadPackage, package_of
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.ports import has_observer
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Unresolved
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.roles import effective_value
+from ansible_collections.aurora.cluster.plugins.plugin_utils._deb_control import BadPackage, package_of
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import (
+    RELEASE,
+    programs,
+    released,
+)
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import effective_value
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 
 # Of <role>_package_source.
 SOURCE_KEYS = {"url", "suites", "components", "signed_by", "directory", "deb", "checksum"}
 # Of each file in <role>_files.
 FILE_KEYS = {"content", "src", "owner", "group", "mode"}
-# Of Aurora's own scheduler, and what else names a scheduler and where it comes from.
-RELEASE = "aurora_scheduler_release"
 INSTEAD_OF_RELEASE = [
     f"aurora_scheduler_{name}"
     for name in ("package_name", "package_version", "package_source", "archive_url", "archive_checksum")
@@ -52,17 +54,6 @@ def incomplete(directory):
         if paths
     ]
     return ", ".join(told)
-
-
-def programs(hosts, groups, known):
-    """Yield host, role and how the role's variables begin, for everything that is installed on a host."""
-    for role in known.roles.values():
-        for host in groups.get(role.name, []):
-            for variable in role.options:
-                prefix = variable.removesuffix("_install_method")
-                # The executor comes with the observer.
-                if prefix != variable and (prefix != "mesos_slave_executor" or has_observer(hosts[host], groups)):
-                    yield host, role, prefix
 
 
 def check_files(hosts, groups, known, problems):
@@ -159,12 +150,6 @@ def wanted_version(variables, defaults, prefix):
     if not checksum and isinstance(builds, str):
         checksum = _archives.built(builds, _archives.product_of(prefix), "checksum")
     return effective("archive_directory"), f"{prefix}_archive_checksum", checksum
-
-
-def released(variables, prefix):
-    """Return the release of Aurora's scheduler that a machine gets, nothing for other programs and where none is named."""
-    release = variables.get(RELEASE) if prefix == "aurora_scheduler" else None
-    return release if isinstance(release, str) else None
 
 
 def release_problems(variables):

@@ -14,7 +14,7 @@ from ansible.playbook import Playbook
 from ansible.playbook.block import Block
 from ansible.utils.collection_loader._collection_finder import _get_collection_playbook_path
 from ansible.vars.manager import VariableManager
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.words import did_you_mean
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import did_you_mean
 
 # These need no task that carries them.
 SPECIAL_TAGS = {"all", "always", "never", "tagged", "untagged"}

@@ -14,7 +14,7 @@ import re
 from collections.abc import Mapping
 
 from ansible.module_utils.parsing.convert_bool import BOOLEANS
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.words import did_you_mean
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import did_you_mean
 
 
 def is_number(value, of=(int,)):

@@ -9,32 +9,24 @@ import re
 from ansible_collections.aurora.cluster.plugins.module_utils import _renamed
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.plugin_utils import _mesos
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import cluster_hosts
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import READ_BY_OTHERS
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import did_you_mean, misspelt
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.written import written_problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.passed_over import (
     check_passed_over,
     check_reconfiguration,
 )
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Unresolved, cluster_hosts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.proxies import check_proxies
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.resources import check_resources
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.units import check_unit_options
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.values import value_problems
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.words import did_you_mean, misspelt
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.written import written_problems
 
 # Mesos' own name for what the role, as Aurora's documents, calls a slave.
 FORMER_PREFIX = ("mesos_agent_", "mesos_slave_")
 # From this length on, a name that no role's name begins is taken for a slip all the same: zookeper_client_port.
 LONG_NAME = 12
-# Variables of one machine that the roles read for others too, which do not have what only its own role knows.
-READ_BY_OTHERS = {
-    *(variable for component in COMPONENTS.values() for variable in component.ports),
-    *("aurora_scheduler_cluster_name", "aurora_scheduler_health_timeout", "aurora_scheduler_hostname"),
-    *("aurora_scheduler_backup_dir", "aurora_scheduler_log_zk_group_path"),
-    *("aurora_scheduler_serverset_path", "mesos_master_credentials", "mesos_master_zk", "mesos_slave_hostname"),
-    *("mesos_slave_executor_install_method", "mesos_slave_executor_package_version"),
-    *("mesos_slave_images", "mesos_slave_options"),
-    *("mesos_slave_observer", "mesos_slave_serial", "mesos_slave_work_dir", "zookeeper_id"),
-}
 # Flags of Mesos that take a time.
 DURATIONS = re.compile(r"\w+_(timeout(_min|_max)?|interval(_min)?|delay|period|duration|backoff_factor|agent_age)")
 UNITS = "(ns|us|ms|secs|mins|hrs|days|weeks)"

@@ -5,9 +5,10 @@ import datetime
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.plugin_utils import _secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import load_roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import agreement as preflight
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems, Unresolved
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.roles import load_roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import Secrets
 from clusters import cluster
 

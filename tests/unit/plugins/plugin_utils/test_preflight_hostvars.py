@@ -7,7 +7,7 @@ import itertools
 
 from ansible.parsing.dataloader import DataLoader
 from ansible.vars.hostvars import HostVarsVars
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.hostvars import plain_in_turn
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain_in_turn
 
 VARIABLES = """
 number: "{{ 2 + 3 }}"

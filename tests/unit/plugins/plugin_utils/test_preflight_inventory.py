@@ -2,8 +2,9 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import inventory as preflight
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems, Unresolved
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 from clusters import cluster
 
 DEFAULTS = {"mesos_master_port": 5050, "mesos_slave_port": 5051, "zookeeper_client_port": 2181}

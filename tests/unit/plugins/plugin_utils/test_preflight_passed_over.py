@@ -6,7 +6,7 @@ from __future__ import annotations
 import subprocess
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import roles
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import variables as preflight
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 

@@ -9,10 +9,11 @@ import subprocess
 import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils import _debs
 from ansible_collections.aurora.cluster.plugins.plugin_utils import _archives
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import load_roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import agreement as preflight
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import directories, sources
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems, Unresolved
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.roles import load_roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 from archive_files import make_archive
 from clusters import cluster
 

@@ -2,9 +2,11 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import roles, variables
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import security as preflight
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems, Unresolved
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import variables
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 from clusters import cluster
 
 

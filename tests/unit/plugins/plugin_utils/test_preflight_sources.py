@@ -6,9 +6,10 @@ import json
 from pathlib import Path
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import sources as preflight
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems, Unresolved
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 from archive_files import make_archive
 from deb_files import make_deb
 

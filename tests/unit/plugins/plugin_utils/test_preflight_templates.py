@@ -2,7 +2,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import templates as preflight
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import templates as preflight
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import roles, units
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import units
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 
 TAKEN = {

@@ -2,9 +2,10 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import variables as preflight
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems, Unresolved
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 
 GROUPS = {"aurora_cluster": ["a", "b"], "mesos_master": ["a"]}
 SPEC = """

@@ -2,8 +2,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import words as preflight
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.roles import load_roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import words as preflight
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import load_roles
 
 
 @pytest.mark.parametrize(

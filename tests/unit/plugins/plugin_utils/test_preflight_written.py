@@ -10,9 +10,9 @@ from ansible.inventory.manager import InventoryManager
 from ansible.parsing.dataloader import DataLoader
 from ansible.vars.hostvars import HostVars
 from ansible.vars.manager import VariableManager
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import roles, written
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import roles, written
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain_hosts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import variables as preflight
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.hostvars import plain_hosts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 
 KNOWN = roles.load_roles()

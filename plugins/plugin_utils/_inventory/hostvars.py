@@ -8,9 +8,10 @@ from collections.abc import Mapping
 
 from ansible.errors import AnsibleError
 from ansible.vars.hostvars import HostVarsVars
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Unresolved, cluster_hosts
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.templates import Search
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.variables import READ_BY_OTHERS
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import cluster_hosts
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.templates import Search
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from jinja2 import Undefined, UndefinedError
 
 ADDRESS_VARIABLES = ("ansible_host", "ansible_ssh_host", "ansible_port", "cluster_address")
@@ -28,6 +29,16 @@ CONNECTION_VARIABLES = (
     "ansible_become_password",
     "ansible_sudo_pass",
 )
+# Variables of one machine that the roles read for others too, which do not have what only its own role knows.
+READ_BY_OTHERS = {
+    *(variable for component in COMPONENTS.values() for variable in component.ports),
+    *("aurora_scheduler_cluster_name", "aurora_scheduler_health_timeout", "aurora_scheduler_hostname"),
+    *("aurora_scheduler_backup_dir", "aurora_scheduler_log_zk_group_path"),
+    *("aurora_scheduler_serverset_path", "mesos_master_credentials", "mesos_master_zk", "mesos_slave_hostname"),
+    *("mesos_slave_executor_install_method", "mesos_slave_executor_package_version"),
+    *("mesos_slave_images", "mesos_slave_options"),
+    *("mesos_slave_observer", "mesos_slave_serial", "mesos_slave_work_dir", "zookeeper_id"),
+}
 
 
 class Members(list):

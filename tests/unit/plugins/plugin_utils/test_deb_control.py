@@ -5,7 +5,7 @@ import shutil
 import subprocess
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import debs as preflight
+from ansible_collections.aurora.cluster.plugins.plugin_utils import _deb_control as preflight
 from deb_files import make_deb, member
 
 

@@ -11,7 +11,7 @@ import re
 from collections.abc import Mapping
 
 from ansible.errors import AnsibleError
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.words import misspelt
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import misspelt
 from jinja2 import Environment, TemplateSyntaxError, nodes
 
 # What Ansible and Jinja2 give every template, or a role's task gives its own.

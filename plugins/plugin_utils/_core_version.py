@@ -7,7 +7,7 @@ from __future__ import annotations
 import re
 
 from ansible.release import __version__
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.roles import COLLECTION, read_yaml
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import COLLECTION, read_yaml
 
 
 def numbers(version):

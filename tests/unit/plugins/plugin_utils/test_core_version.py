@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 from ansible.errors import AnsibleError
+from ansible_collections.aurora.cluster.plugins.plugin_utils import _core_version as preflight
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import plan
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import core as preflight
 
 
 @pytest.mark.parametrize("version", ["2.14.18", "2.9.27", "2.18.1rc1"])
