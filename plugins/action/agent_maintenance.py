@@ -7,7 +7,7 @@ from __future__ import annotations
 import time
 
 from ansible.utils.display import Display
-from ansible_collections.aurora.cluster.plugins.plugin_utils._unforeseen import Action
+from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Action
 
 PAUSE = 2  # seconds between two steps
 TAKING_OVER = 120  # seconds in which another master or scheduler has to lead, or the only one again

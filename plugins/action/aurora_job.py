@@ -8,8 +8,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible.plugins.action.normal import ActionModule as Normal
+from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Action
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.written import spelling
-from ansible_collections.aurora.cluster.plugins.plugin_utils._unforeseen import Action
 
 
 def changed_values(bind: object) -> list[str]:

@@ -17,7 +17,7 @@ class ActionModule(ComponentAction):
         self.deprecate("about", "machine")
         given, variables = dict(self._task.args), task_vars or {}
         refuses = boolean(given.pop("refuse", False))
-        answer = self.look_at(*self.described(given, variables), variables)
+        answer = self.look_at(*self.build_component(given, variables), variables)
         if refuses and answer.get("objections"):
             raise AnsibleActionFail(f"{variables['inventory_hostname']}: {'. '.join(answer['objections'])}")
         return answer

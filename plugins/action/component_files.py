@@ -14,7 +14,7 @@ class ActionModule(ComponentAction):
         super().run(tmp, task_vars)
         self.deprecate("about", "machine")
         task_vars = task_vars or {}
-        component, options = self.described(self._task.args, task_vars)
+        component, options = self.build_component(self._task.args, task_vars)
         if component is None:
             return self._execute_module("aurora.cluster.component_files", options, task_vars=task_vars)
         fact = f"aurora_cluster_{component.about['component']}"

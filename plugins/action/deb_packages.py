@@ -19,8 +19,8 @@ from pathlib import Path
 from ansible import constants
 from ansible.errors import AnsibleActionFail
 from ansible.utils.hashing import checksum, checksum_s
+from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Action
 from ansible_collections.aurora.cluster.plugins.plugin_utils._output import progress
-from ansible_collections.aurora.cluster.plugins.plugin_utils._unforeseen import Action
 
 OPTIONS = {
     "packages": {"type": "list", "elements": "str", "required": True},

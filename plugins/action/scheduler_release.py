@@ -8,7 +8,7 @@ from typing import Any
 
 from ansible.errors import AnsibleActionFail
 from ansible_collections.aurora.cluster.plugins.plugin_utils import _releases
-from ansible_collections.aurora.cluster.plugins.plugin_utils._unforeseen import Action
+from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Action
 
 OPTIONS = {
     "release": {"type": "str", "required": True},

@@ -10,7 +10,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils import (
     _hosts_entries,
     _local_machines,
 )
-from ansible_collections.aurora.cluster.plugins.plugin_utils._unforeseen import Filters
+from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Filters
 
 
 class FilterModule(Filters):

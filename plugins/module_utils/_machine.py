@@ -10,7 +10,8 @@ import struct
 
 LISTEN = "0A"
 # The controllers of cgroup version 1, among the options of whose mounts they stand.
-CONTROLLERS = frozenset(
+# The hierarchies of cgroup version 1 that Mesos needs.
+CONTROLLERS = ("cpu", "cpuacct", "freezer", "memory")
     [
         "blkio",
         "cpu",
@@ -28,8 +29,6 @@ CONTROLLERS = frozenset(
         "rdma",
     ]
 )
-# The hierarchies of cgroup version 1 that Mesos needs.
-CONTROLLERS = ("cpu", "cpuacct", "freezer", "memory")
 
 
 def parse_address(text: str) -> str:
@@ -99,7 +98,7 @@ def writable_controllers(mounts: str) -> list[str]:
         fields = line.split()
         if len(fields) > 3 and fields[2] == "cgroup":
             options = set(fields[3].split(","))
-            found.update(CONTROLLERS & options if "rw" in options else ())
+            found.update(options.intersection(CONTROLLERS) if "rw" in options else ())
     return sorted(found)
 
 

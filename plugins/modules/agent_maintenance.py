@@ -108,7 +108,7 @@ import http.client
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._agents import maintenance
-from ansible_collections.aurora.cluster.plugins.module_utils._unforeseen import reported
+from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 
 MEMBER = {
     "host": {"type": "str", "required": True},

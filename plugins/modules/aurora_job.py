@@ -167,7 +167,7 @@ import re
 import time
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.aurora.cluster.plugins.module_utils._unforeseen import reported
+from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 
 NETWORK = 7  # the client's code for a scheduler that cannot be found
 LATE = 124  # of timeout(1)

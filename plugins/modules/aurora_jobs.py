@@ -151,7 +151,7 @@ import tempfile
 import zipfile
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.aurora.cluster.plugins.module_utils._unforeseen import reported
+from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 
 PYTHON = "/usr/bin/python3"  # as the clients begin
 WANTED = "aurora/client/carry.py"  # in the client's archive

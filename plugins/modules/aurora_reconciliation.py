@@ -99,8 +99,8 @@ import time
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._agents import maintenance, reconciliation
+from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 from ansible_collections.aurora.cluster.plugins.module_utils._leader import Absent, Declined, Leader
-from ansible_collections.aurora.cluster.plugins.module_utils._unforeseen import reported
 
 PAUSE = 2
 AGAIN = 15  # seconds until Aurora is to compare again; a master that has not heard of all agents yet answers for the others alone

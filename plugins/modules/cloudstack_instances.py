@@ -278,7 +278,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._clouds.arguments i
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.run import main as run
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.provider import CloudStackProvider
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.settings import ARGUMENT_SPEC
-from ansible_collections.aurora.cluster.plugins.module_utils._unforeseen import reported
+from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 
 MACHINE = {
     **MACHINE_SPEC,

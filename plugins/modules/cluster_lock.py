@@ -100,7 +100,7 @@ from collections.abc import Iterator
 from typing import TextIO
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.aurora.cluster.plugins.module_utils._unforeseen import reported
+from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 
 LOCK = "/run/aurora-cluster/lock"
 

@@ -56,7 +56,7 @@ import tempfile
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils import _debs
-from ansible_collections.aurora.cluster.plugins.module_utils._unforeseen import reported
+from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 
 
 class Apt:

@@ -55,7 +55,7 @@ import time
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils import _debs
-from ansible_collections.aurora.cluster.plugins.module_utils._unforeseen import reported
+from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 
 # Seconds to wait for another apt that reads its lists, as apt-daily.service does twice a day. apt itself waits for dpkg's lock only.
 PATIENCE = 120

@@ -223,9 +223,9 @@ calls:
 
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.arguments import INSTANCES_SPEC, MACHINE_SPEC
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.run import main as run
+from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 from ansible_collections.aurora.cluster.plugins.module_utils._exoscale.provider import ExoscaleProvider
 from ansible_collections.aurora.cluster.plugins.module_utils._exoscale.settings import ARGUMENT_SPEC
-from ansible_collections.aurora.cluster.plugins.module_utils._unforeseen import reported
 
 MACHINE = {
     **MACHINE_SPEC,

@@ -112,7 +112,7 @@ import signal
 import time
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.aurora.cluster.plugins.module_utils._unforeseen import reported
+from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 
 SYSTEMD = "/run/systemd/system"
 MARK = "AURORA_CLUSTER_PROCESS"

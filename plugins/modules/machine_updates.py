@@ -119,10 +119,10 @@ import shutil
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._computer import computer
+from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 from ansible_collections.aurora.cluster.plugins.module_utils._listening import read
 from ansible_collections.aurora.cluster.plugins.module_utils._look.look import our_units
 from ansible_collections.aurora.cluster.plugins.module_utils._look.unit import Run
-from ansible_collections.aurora.cluster.plugins.module_utils._unforeseen import reported
 from ansible_collections.aurora.cluster.plugins.module_utils._updates import reasons, room, simulation, sources
 from ansible_collections.aurora.cluster.plugins.module_utils._updates.apt import Apt, Failed
 

@@ -70,8 +70,8 @@ import re
 import socket
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 from ansible_collections.aurora.cluster.plugins.module_utils._listening import listening
-from ansible_collections.aurora.cluster.plugins.module_utils._unforeseen import reported
 
 
 def parse(answer: str) -> dict[str, str]:

@@ -8,11 +8,11 @@ from typing import Any
 
 from ansible.utils.display import Display
 from ansible_collections.aurora.cluster.plugins.module_utils._renamed import tell
+from ansible_collections.aurora.cluster.plugins.plugin_utils._blockers import find_blockers
 from ansible_collections.aurora.cluster.plugins.plugin_utils._component import Component
+from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Action
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
-from ansible_collections.aurora.cluster.plugins.plugin_utils._objections import objections
 from ansible_collections.aurora.cluster.plugins.plugin_utils._role_variables import RoleVariables
-from ansible_collections.aurora.cluster.plugins.plugin_utils._unforeseen import Action
 
 # The options that describe a component, and the variables of the role _common that hold them for all.
 MACHINE_WIDE = {"machine": "_common_machine_wide", "others": "_common_others"}
@@ -33,18 +33,20 @@ class ComponentAction(Action):
                     Display().deprecated,
                 )
 
-    def description(self, variables: RoleVariables, component: str) -> dict[str, Any]:
+    def read_description(self, variables: RoleVariables, component: str) -> dict[str, Any]:
         """Return the options about, machine and others as the component's role has them; UndefinedError where one has no value."""
         shared = {option: plain(variables[name]) for option, name in MACHINE_WIDE.items()}
         about = "_common_about" if "_common_about" in variables else f"__{component}_about"
         return {"about": plain(variables[about]), **shared}
 
-    def described(self, given: dict[str, Any], task_vars: dict[str, Any]) -> tuple[Component | None, dict[str, Any]]:
+    def build_component(
+        self, given: dict[str, Any], task_vars: dict[str, Any]
+    ) -> tuple[Component | None, dict[str, Any]]:
         """Return the component that the options role, or about and machine, describe, if any is given, and the other options."""
         options = dict(given)
         if role := options.pop("role", None):
             variables = RoleVariables(role, {**task_vars, "_common_machine": self.machine(task_vars)}, self._templar)
-            options = {**self.description(variables, role), **options}
+            options = {**self.read_description(variables, role), **options}
         about, machine = options.pop("about", None), options.pop("machine", None) or {}
         if about is None:
             return None, options
@@ -68,12 +70,12 @@ class ComponentAction(Action):
     def look_at(
         self, component: Component | None, options: dict[str, Any], task_vars: dict[str, Any]
     ) -> dict[str, Any]:
-        """Return what the module component_facts tells, with what no machine needs to know: what is wanted, and what stands against it."""
+        """Return the result of the module component_facts, with the wanted state and the blockers, which stay on the controller."""
         if component:
             options = {**component.to_look_at(), **options}
         answer = self._execute_module("aurora.cluster.component_facts", options, task_vars=task_vars)
         if component:
             for seen in component_looks(answer):
                 seen["wanted"] = component.wanted()
-                answer["objections"] = objections(component.about, seen)
+                answer["objections"] = find_blockers(component.about, seen)
         return answer

@@ -27,9 +27,10 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils import (
     _replacement,
     _scheduler_kind,
     _settings,
-    _shown,
     _status,
+    _summary,
 )
+from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Filters
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import (
     hosts_of_plays,
     machine_updates,
@@ -37,7 +38,6 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import (
     plan,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import asked, cluster_problems, machine_problems
-from ansible_collections.aurora.cluster.plugins.plugin_utils._unforeseen import Filters
 
 
 class FilterModule(Filters):
@@ -108,8 +108,8 @@ class FilterModule(Filters):
             "mesos_environment": _settings.mesos_environment,
             "mesos_pairs": _settings.mesos_pairs,
             "secret_files": _settings.secret_files,
-            "cluster_units": _shown.cluster_units,
-            "_components": _shown.components,
-            "interfaces": _shown.interfaces,
+            "cluster_units": _summary.cluster_units,
+            "_components": _summary.components,
+            "interfaces": _summary.interfaces,
             "cluster_status": _status.cluster_status,
         }

@@ -11,7 +11,7 @@ from ansible.utils.display import Display
 from ansible_collections.aurora.cluster.plugins.module_utils._machine import CONTROLLERS, writable_controllers
 from ansible_collections.aurora.cluster.plugins.module_utils._renamed import current
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import aligned
-from ansible_collections.aurora.cluster.plugins.plugin_utils._shown import machines
+from ansible_collections.aurora.cluster.plugins.plugin_utils._summary import machines
 
 
 def without_userinfo(text: str) -> str:

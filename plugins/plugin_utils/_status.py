@@ -22,7 +22,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import 
     hosts_files,
     join_names,
 )
-from ansible_collections.aurora.cluster.plugins.plugin_utils._shown import cluster_units, interfaces, machines
+from ansible_collections.aurora.cluster.plugins.plugin_utils._summary import cluster_units, interfaces, machines
 
 # The variables in which the machines keep their answers; see playbooks/status.yml.
 UNITS = "__aurora_cluster_daemons"

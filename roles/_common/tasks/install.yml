@@ -1,6 +1,6 @@
 ---
-# A machine that has the wanted version is left alone after one question. With _common_fetch_only a machine that has another version only
-# gets what it will need: its daemons run on with what is there, and its turn installs.
+# One check skips a machine that has the wanted version. With _common_fetch_only, a machine with another version only downloads the
+# files: its daemons keep running, and the installation follows when they are restarted.
 - name: "Install the archive, or configure the package source: {{ _common_component }}"
   ansible.builtin.include_tasks:
     file: "{{ (_common_install_method == 'archive') | ternary('_archive.yml', '_package_source.yml') }}"

@@ -7,7 +7,11 @@ import tarfile
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.plugin_utils import _job_files as job_files
-from ansible_collections.aurora.cluster.plugins.plugin_utils._jobs_shown import plan_lines, progress_line, result_lines
+from ansible_collections.aurora.cluster.plugins.plugin_utils._jobs_summary import (
+    plan_lines,
+    progress_line,
+    result_lines,
+)
 
 
 @pytest.fixture

@@ -3,7 +3,7 @@
 """The base classes of the collection's actions, filters and lookups.
 
 The message of an unknown error names the machine and the component, and says how to report it.
-module_utils/_unforeseen.py does the same for modules.
+module_utils/_crash_reports.py does the same for modules.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.plugins.lookup import LookupBase
 from ansible.release import __version__ as core
-from ansible_collections.aurora.cluster.plugins.module_utils._unforeseen import described
+from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import described
 
 COLLECTION = Path(__file__).parents[2]
 

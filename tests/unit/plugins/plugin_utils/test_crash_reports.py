@@ -14,7 +14,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.action import component_facts
 from ansible_collections.aurora.cluster.plugins.filter.internal import FilterModule
 from ansible_collections.aurora.cluster.plugins.lookup import brought_file
-from ansible_collections.aurora.cluster.plugins.plugin_utils import _unforeseen
+from ansible_collections.aurora.cluster.plugins.plugin_utils import _crash_reports
 
 ROOT = Path(__file__).parents[4]
 PLUGINS = "ansible_collections.aurora.cluster.plugins"
@@ -23,17 +23,17 @@ PLUGINS = "ansible_collections.aurora.cluster.plugins"
 @pytest.mark.parametrize("path", sorted(ROOT.glob("plugins/action/*.py")), ids=lambda path: path.stem)
 def test_every_action_reports_its_crashes(path):
     action = importlib.import_module(f"{PLUGINS}.action.{path.stem}").ActionModule
-    assert issubclass(action, _unforeseen.Action)
+    assert issubclass(action, _crash_reports.Action)
 
 
 @pytest.mark.parametrize("path", sorted(ROOT.glob("plugins/filter/*.py")), ids=lambda path: path.stem)
 def test_every_filter_reports_its_crashes(path):
-    assert issubclass(importlib.import_module(f"{PLUGINS}.filter.{path.stem}").FilterModule, _unforeseen.Filters)
+    assert issubclass(importlib.import_module(f"{PLUGINS}.filter.{path.stem}").FilterModule, _crash_reports.Filters)
 
 
 @pytest.mark.parametrize("path", sorted(ROOT.glob("plugins/lookup/*.py")), ids=lambda path: path.stem)
 def test_every_lookup_reports_its_crashes(path):
-    assert issubclass(importlib.import_module(f"{PLUGINS}.lookup.{path.stem}").LookupModule, _unforeseen.Lookup)
+    assert issubclass(importlib.import_module(f"{PLUGINS}.lookup.{path.stem}").LookupModule, _crash_reports.Lookup)
 
 
 @pytest.mark.parametrize("path", sorted(ROOT.glob("plugins/modules/*.py")), ids=lambda path: path.stem)
@@ -79,15 +79,15 @@ def test_a_filter_tells_what_it_was_at():
     assert said.startswith("aurora.cluster.cluster_plan failed with an unknown error on zk2, zookeeper: KeyError: ")
     assert "(plugins/plugin_utils/_plan/" in said
     assert "When reporting this error, include this message" in said
-    assert f"aurora.cluster {_unforeseen.version()}, ansible-core 2." in said
-    assert _unforeseen.version()[0].isdigit()
+    assert f"aurora.cluster {_crash_reports.version()}, ansible-core 2." in said
+    assert _crash_reports.version()[0].isdigit()
     assert isinstance(caught.value.__cause__, KeyError)
 
 
 def test_an_action_tells_machine_and_role(monkeypatch):
     action = object.__new__(component_facts.ActionModule)
     action._task = SimpleNamespace(action="aurora.cluster.component_facts", args={"role": "mesos_slave"})
-    monkeypatch.setattr(_unforeseen.ActionBase, "run", lambda *_arguments: {})
+    monkeypatch.setattr(_crash_reports.ActionBase, "run", lambda *_arguments: {})
     monkeypatch.setattr(component_facts.ActionModule, "deprecate", lambda *_options: "" + 1)
     with pytest.raises(
         AnsibleError, match=r"facts failed with an unknown error on agent1, mesos_slave: TypeError: .* \(plugins/"
@@ -100,13 +100,13 @@ def test_what_says_itself_what_is_wrong_stays_as_it_is():
         raise AnsibleError("zookeeper_port is 7.")
 
     with pytest.raises(AnsibleError, match=r"^zookeeper_port is 7\.$"):
-        _unforeseen.guarded("quorum", refuse)(1)
+        _crash_reports.guarded("quorum", refuse)(1)
     with pytest.raises(TypeError, match="positional argument"):
         FilterModule().filters()["plan_hosts"]()
 
 
 def test_an_installed_collection_knows_its_version(tmp_path, monkeypatch):
-    monkeypatch.setattr(_unforeseen, "COLLECTION", tmp_path)
-    assert _unforeseen.version() == ""
+    monkeypatch.setattr(_crash_reports, "COLLECTION", tmp_path)
+    assert _crash_reports.version() == ""
     (tmp_path / "MANIFEST.json").write_text('{"collection_info": {"version": "1.2.3"}}')
-    assert _unforeseen.version() == "1.2.3"
+    assert _crash_reports.version() == "1.2.3"

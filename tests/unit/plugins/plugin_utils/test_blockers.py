@@ -7,7 +7,7 @@ import re
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils._look.look import digests_below
-from ansible_collections.aurora.cluster.plugins.plugin_utils._objections import lost_settings, objections
+from ansible_collections.aurora.cluster.plugins.plugin_utils._blockers import find_blockers, lost_settings
 
 WANTED = {"mesos-master/work_dir": "/data/mesos", "mesos-master/quorum": 2, "mesos/zk": "zk://user:hush@zk1:2181/mesos"}
 
@@ -72,5 +72,5 @@ def test_a_missing_file_and_a_unit_that_runs_are_told():
         ]
     }
     seen = {"missing": ["/opt/jdk/bin/java"], "running": ["nginx.service"], "foreign": []}
-    assert objections(about, seen) == ["no java", "nginx runs"]
-    assert objections(about, {**seen, "missing": [], "running": []}) == []
+    assert find_blockers(about, seen) == ["no java", "nginx runs"]
+    assert find_blockers(about, {**seen, "missing": [], "running": []}) == []
