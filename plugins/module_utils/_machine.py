@@ -9,9 +9,10 @@ import socket
 import struct
 
 LISTEN = "0A"
-# The controllers of cgroup version 1, among the options of whose mounts they stand.
 # The hierarchies of cgroup version 1 that Mesos needs.
-CONTROLLERS = ("cpu", "cpuacct", "freezer", "memory")
+NEEDED_CONTROLLERS = ("cpu", "cpuacct", "freezer", "memory")
+# The controllers of cgroup version 1, among the options of whose mounts they stand.
+CONTROLLERS = frozenset(
     [
         "blkio",
         "cpu",
@@ -98,7 +99,7 @@ def writable_controllers(mounts: str) -> list[str]:
         fields = line.split()
         if len(fields) > 3 and fields[2] == "cgroup":
             options = set(fields[3].split(","))
-            found.update(options.intersection(CONTROLLERS) if "rw" in options else ())
+            found.update(CONTROLLERS & options if "rw" in options else ())
     return sorted(found)
 
 

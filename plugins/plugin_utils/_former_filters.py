@@ -8,7 +8,7 @@ import re
 from collections.abc import Mapping
 
 from ansible.utils.display import Display
-from ansible_collections.aurora.cluster.plugins.module_utils._machine import CONTROLLERS, writable_controllers
+from ansible_collections.aurora.cluster.plugins.module_utils._machine import NEEDED_CONTROLLERS, writable_controllers
 from ansible_collections.aurora.cluster.plugins.module_utils._renamed import current
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import aligned
 from ansible_collections.aurora.cluster.plugins.plugin_utils._summary import machines
@@ -22,7 +22,7 @@ def without_userinfo(text: str) -> str:
 def missing_controllers(mounts: str) -> list[str]:
     """Return which of the hierarchies that Mesos needs the text of /proc/mounts does not show as writable."""
     there = writable_controllers(mounts)
-    return [controller for controller in CONTROLLERS if controller not in there]
+    return [controller for controller in NEEDED_CONTROLLERS if controller not in there]
 
 
 def cluster_table(
