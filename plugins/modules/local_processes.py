@@ -15,6 +15,7 @@ description:
   - A process is identified by its pid and by a mark in its environment. So another process that got the same pid later, for example after a
     reboot, is never mistaken for it.
   - A process is restarted if its command differs from O(processes[].command), or if its watched files have changed.
+  - Runs that manage the same process at the same time take turns, so the process starts only once.
 options:
   processes:
     description: The processes. All of them start or stop in parallel.
@@ -104,6 +105,7 @@ stopped:
 """
 
 import contextlib
+import fcntl
 import hashlib
 import json
 import os
@@ -194,7 +196,6 @@ class Process:
 
     def start(self) -> None:
         wanted = definition(self.command, self.watch)
-        self.directory.mkdir(mode=0o755, parents=True, exist_ok=True)
         (self.directory / "process.pid").unlink(missing_ok=True)
         (self.directory / "process.json").write_text(json.dumps(wanted, indent=1) + "\n", encoding="utf-8")
         shell = ["env", f"{MARK}={self.directory}", "sh", "-c", START, "sh", str(self.directory)]
@@ -214,6 +215,15 @@ class Process:
             # systemd replaces variables in a command line; a doubled dollar sign stands for itself.
             *[argument.replace("$", "$$") for argument in argv],
         ]
+
+
+def lock_directories(processes: list[Process], create: bool) -> None:
+    """Keep other runs away from these processes until the module exits. The fixed order prevents a deadlock."""
+    for directory in sorted({process.directory.resolve() for process in processes}):
+        if create:
+            directory.mkdir(mode=0o755, parents=True, exist_ok=True)
+        with contextlib.suppress(FileNotFoundError):
+            fcntl.flock(os.open(directory, os.O_RDONLY), fcntl.LOCK_EX)
 
 
 def signal_all(processes: list[Process], number: int, seconds: float) -> list[Process]:
@@ -280,6 +290,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     processes = [Process(module, wish) for wish in module.params["processes"]]
+    lock_directories(processes, create=module.params["state"] == "started" and not module.check_mode)
     to_start: list[Process] = []
     if module.params["state"] == "started":
         for process in processes:

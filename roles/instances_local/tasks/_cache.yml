@@ -80,4 +80,5 @@
     msg: >-
       The package cache is not responding at {{ instances_local_cache_address }}:{{ instances_local_cache_port }}.
       See its output in {{ __instances_local_cache_home }}/output.log and {{ instances_local_cache_directory }}/apt-log.
-  when: __instances_local_cache is changed and not ansible_check_mode
+  # Another set may have started the cache a moment ago.
+  when: (__instances_local_cache is changed or __instances_local_new is changed) and not ansible_check_mode

@@ -9,6 +9,7 @@ import signal
 import subprocess
 import sys
 import time
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
@@ -60,6 +61,18 @@ def test_started_found_again_and_stopped(wish):
     assert (end["changed"], end["stopped"], pid_of(wish)) == (True, [wish["name"]], 0)
     assert not Path(f"/proc/{pid}/cmdline").exists() or Path(f"/proc/{pid}/cmdline").read_bytes() == b""
     assert run([wish], state="stopped")["changed"] is False
+
+
+def test_runs_at_the_same_time_start_it_once(wish, tmp_path):
+    # Reading this file keeps each run between its look and its start until the others have looked too.
+    large = tmp_path / "large"
+    with large.open("wb") as file:
+        file.truncate(100_000_000)
+    wish |= {"watch": [str(large)], "command": ["sh", "-c", f"echo $$ >>{tmp_path}/starts; exec sleep 60"]}
+    with ThreadPoolExecutor() as pool:
+        answers = list(pool.map(run, [[wish]] * 3))
+    assert sorted(answer.get("changed") for answer in answers) == [False, False, True]
+    assert (tmp_path / "starts").read_text().split() == [str(pid_of(wish))]
 
 
 def test_check_mode_tells_and_does_nothing(wish):
