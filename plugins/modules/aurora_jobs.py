@@ -154,7 +154,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 
 PYTHON = "/usr/bin/python3"  # as the clients begin
-WANTED = "aurora/client/carry.py"  # in the client's archive
+WANTED = "aurora/client/deploy/apply.py"  # in the client's archive
 PASSED = ("AURORA_CONFIG_ROOT", "http_proxy", "https_proxy", "no_proxy")
 SECONDS = 5  # until the terminal is told again how far it is
 
@@ -177,7 +177,7 @@ class Client:
         settings = {"PYTHONPATH": self.path, "PYTHONHASHSEED": "0"}
         settings.update({word: os.environ[word] for word in PASSED if word in os.environ})
         words = [f"{word}={value}" for word, value in settings.items()]
-        command = [*(before or []), "env", *words, PYTHON, "-b", "-P", "-m", f"aurora.client.{name}"]
+        command = [*(before or []), "env", *words, PYTHON, "-b", "-P", "-m", f"aurora.client.deploy.{name}"]
         code, out, err = self.module.run_command(command, data=json.dumps(given), cwd=cwd)
         if code:
             self.module.fail_json(msg=err.strip() or f"{name} exited with code {code}", rc=code)
@@ -252,7 +252,7 @@ def main() -> None:
         rows = client.run("plan", {**given, "keep": step["keep"], "read": found})
         module.exit_json(changed=False, plan=rows, others=found["others"], notes=found["notes"], errors=[])
     given = {name: wanted[name] for name in ("at_once", "keep_going", "timeout")}
-    progress = client.run("carry", {**given, "keep": step["keep"], "id": step["id"], "seconds": SECONDS})
+    progress = client.run("apply", {**given, "keep": step["keep"], "id": step["id"], "seconds": SECONDS})
     module.exit_json(changed=True, **progress)
 
 

@@ -82,7 +82,7 @@ def installed(tmp_path_factory):
 def config(installed):
     """The module that reads job files, with pystachio from the client's package."""
     sys.path.append(str(installed / "usr/share/aurora/bin/kaurora.pex"))
-    from aurora.client import config
+    from aurora.client.job_files import config
 
     return config
 
@@ -91,7 +91,9 @@ def config(installed):
 def aurora():
     """The modules that need kazoo, which is Debian's and not in the environment the tests run in."""
     sys.path.append("/usr/lib/python3/dist-packages")
-    from aurora.client import admin, client, commands
+    from aurora.client import client
+    from aurora.client.commands import admin
+    from aurora.client.commands import main as commands
     from aurora.common import zookeeper
     from aurora.scheduler import api, scheduler, store
     from kazoo.security import make_acl

@@ -48,7 +48,7 @@ def test_client_that_sends_only_a_task_gets_all_defaults():
 
 def test_defaults_are_those_of_job_files():
     """The schema that the client reads job files with says the same."""
-    schema = json.loads((SOURCE / "aurora/client/schema.json").read_text())
+    schema = json.loads((SOURCE / "aurora/client/job_files/schema.json").read_text())
     pairs = {
         "RotatePolicy": job.RotatePolicy,
         "Logger": job.Logger,

@@ -3,8 +3,8 @@
 
 import pytest
 import test_commands
-from aurora.client import first_client
-from aurora.client.ends import Exit
+from aurora.client.commands import first_client
+from aurora.client.exit_codes import Exit
 from test_commands import KEY, ok
 
 run, world = test_commands.run, test_commands.world

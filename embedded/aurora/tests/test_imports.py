@@ -7,7 +7,7 @@ import graphlib
 import pytest
 from conftest import SOURCE
 
-ROOMS = sorted(path.parent for path in SOURCE.glob("aurora/*/__init__.py"))
+ROOMS = sorted(path.parent for path in SOURCE.glob("aurora/*/**/__init__.py"))
 
 
 def needed(path):

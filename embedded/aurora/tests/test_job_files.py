@@ -191,6 +191,12 @@ def test_images_that_the_cluster_does_not_run_are_refused(config, job_file):
             config.describe.configuration(loaded.data, loaded.ports, way)
 
 
+@pytest.mark.parametrize("policy", ["CountSlaPolicy(count=2)", "PercentageSlaPolicy(percentage=80)"])
+def test_an_sla_policy_lasts_half_an_hour_by_default(job_file, policy):
+    (made,) = task_of(job_file, f"sla_policy={policy}")["slaPolicy"].values()
+    assert made["durationSecs"] == 1800
+
+
 def test_what_only_some_schedulers_can_do_is_passed_on(job_file):
     task = TASK.replace("disk=", "gpu=2, disk=")
     fields = "sla_policy=CountSlaPolicy(count=2, duration_secs=60), contact='a@example.org', metadata=[Metadata(key='k', value='v')]"

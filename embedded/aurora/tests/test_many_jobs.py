@@ -23,9 +23,9 @@ def service(name, **more):
 
 @pytest.fixture
 def many(run, config, tmp_path, monkeypatch):  # noqa: F811
-    from aurora.client import carry, files, plan
+    from aurora.client.deploy import apply, files, plan
 
-    monkeypatch.setattr(carry, "STEADY", 0)
+    monkeypatch.setattr(apply, "STEADY", 0)
 
     class Many:
         """The texts of job files by their names, and the three programs."""
@@ -57,7 +57,7 @@ def many(run, config, tmp_path, monkeypatch):  # noqa: F811
             given = {"id": "x", "at_once": 1, "keep_going": False, "timeout": 60, **given}
             progress = {}
             for _turn in range(times):
-                carrier = carry.Carrier(self.kept, progress, given)  # a new program each time
+                carrier = apply.Carrier(self.kept, progress, given)  # a new program each time
                 more, progress = carrier.turn(time.time() + 60), carrier.progress
                 if not more:
                     break
@@ -121,7 +121,7 @@ def test_all_errors_are_told_with_file_and_line(many):
 
 
 def test_a_file_that_does_not_end_is_named(many, monkeypatch):
-    from aurora.client import files
+    from aurora.client.deploy import files
 
     monkeypatch.setattr(files, "PATIENCE", 1)
     many.texts = {"a.aurora": "while True:\n    pass\n"}
@@ -212,8 +212,9 @@ def test_a_run_that_was_cut_off_is_taken_up_again(many, world):  # noqa: F811
 
 
 def test_a_run_waits_for_another_scheduler_to_lead(many, monkeypatch, tmp_path, capsys):
-    from aurora.client import carry, client
-    from aurora.client.ends import NETWORK, Exit
+    from aurora.client import client
+    from aurora.client.deploy import apply
+    from aurora.client.exit_codes import NETWORK, Exit
 
     def nobody(_cluster):
         raise Exit(NETWORK, "none leads")
@@ -228,7 +229,7 @@ def test_a_run_waits_for_another_scheduler_to_lead(many, monkeypatch, tmp_path, 
             "keep_going": False,
         }
         monkeypatch.setattr("sys.stdin", io.StringIO(json.dumps(given)))
-        carry.main()
+        apply.main()
         found = json.loads(capsys.readouterr().out)
         return found["more"], found["away"], [at["status"] for at in found["steps"].values()]
 

@@ -23,7 +23,7 @@ def methods(module, prefix):
 
 def test_every_module_is_explained():
     figure = README.partition("## How it is put together")[2].partition("\nThe ")[0]
-    modules = {path.stem for path in CODE.glob("*/*.py")} - {"__init__"}
+    modules = {path.stem for path in CODE.glob("*/**/*.py")} - {"__init__"}
     assert {name for name in modules if not re.search(rf"\b{name}\b", figure)} == set()
 
 
@@ -45,7 +45,7 @@ def test_commands_and_options_of_the_client():
         for noun, verbs in re.findall(r"`aurora (\w+) ([a-z, -]+)`", section("Clients"))
         for verb in verbs.split(", ")
     }
-    assert named | {"version"} == {*data("client/commands")["commands"]}
+    assert named | {"version"} == {*data("client/commands/commands")["commands"]}
 
 
 def test_states_and_commands_of_maintenance(aurora):

@@ -166,6 +166,14 @@ def headers(aurora, tmp_path, monkeypatch):
     return call
 
 
+@pytest.mark.parametrize("written", ["Core1", "core1", "CORE1."])
+@pytest.mark.parametrize("url", ["http://Core1:8081", "http://core1.:8081"])
+def test_host_names_in_netrc_have_no_case(headers, aurora, written, url):
+    assert headers(f"machine {written} login a password b\ndefault login c password d", url) == mesos.basic("a", "b")
+    with pytest.raises(aurora.client.Exit, match="syntax error on line 1"):
+        headers(f"machine {written} login a passwd b", url)
+
+
 def test_client_takes_its_password_from_netrc(headers, aurora):
     assert headers("machine other login a password b") is None
     assert headers('machine leader login web password "l#t \\"m\\\\e ü"') == mesos.basic("web", 'l#t "m\\e ü')

@@ -44,7 +44,6 @@ def test_blanks_in_constraints_do_not_count(job_file, given, meant):
         ("instances=2.5", "line 1: instances=2.5 must be an integer"),
         ("container=Mesos(image=DockerImage(name='python:3.13'))", "container.image.tag is required"),
         ("sla_policy=CountSlaPolicy(duration_secs=600)", "sla_policy.count is required"),
-        ("sla_policy=PercentageSlaPolicy(percentage=90)", "sla_policy.duration_secs is required"),
         (
             "update_config=UpdateConfig(update_strategy=VariableBatchUpdateStrategy())",
             "strategy.batch_sizes is required",

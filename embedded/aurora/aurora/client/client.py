@@ -9,7 +9,7 @@ from typing import Any
 
 from ..protocol import wire
 from .clusters import clusters, connect, find_scheduler, homes
-from .ends import API_ERROR, AUTH, NETWORK, TIMEOUT, Exit, tell
+from .exit_codes import API_ERROR, AUTH, NETWORK, TIMEOUT, Exit, tell
 
 # Seconds: for a scheduler to be found; for one that has answered, or is not ready, to answer again; for one answer.
 FIND, RETURN, ANSWER = 30, 600, 120

@@ -18,7 +18,7 @@ from kazoo.handlers.threading import KazooTimeoutError
 
 from ..common import mesos, zookeeper
 from ..common.text import read_text
-from .ends import BAD_CONFIG, BAD_PARAMETER, NETWORK, Exit
+from .exit_codes import BAD_CONFIG, BAD_PARAMETER, NETWORK, Exit
 
 
 def clusters() -> dict[str, dict[str, Any]]:
@@ -76,10 +76,16 @@ def find_scheduler(name: str) -> str:
     raise ConnectionRefusedError(text) if waiting else Exit(NETWORK, text)
 
 
+def normalize_host(name: str) -> str:
+    """Return a host name in the form for comparisons: DNS ignores case and a final dot."""
+    return name.lower().removesuffix(".")
+
+
 def homes(name: str, url: str, address: str) -> str:
     """Where clusters.json knows the scheduler, if not at the address it was reached at. Tunnels may end on this computer."""
     known = clusters().get(name, {}).get("scheduler_addresses")
-    own = known.get(urllib.parse.urlsplit(url).hostname) if isinstance(known, dict) else None
+    known = {normalize_host(host): own for host, own in known.items()} if isinstance(known, dict) else {}
+    own = known.get(normalize_host(urllib.parse.urlsplit(url).hostname or ""))
     if not isinstance(own, list) or address in own or address.startswith("127."):
         return ""
     return " or ".join(map(str, own))
@@ -93,22 +99,26 @@ class Logins(netrc.netrc):
         self.macros: dict[str, Any] = {}
         lines = ("" if line.lstrip().startswith("#") else line for line in text.split("\n"))
         self._parse(str(path), io.StringIO("\n".join(lines)), False)  # type: ignore[attr-defined]
+        # The first of several spellings wins, but an entry in lower case goes before the others.
+        for host in [*self.hosts]:
+            self.hosts.setdefault(normalize_host(host), self.hosts[host])
 
 
 def login(host: str | None) -> tuple[str, str] | None:
     """(user, password) that ~/.netrc has for this host. A mistake there matters only to hosts that it may be about."""
     path, text, odd = Path(os.environ.get("NETRC") or Path.home() / ".netrc"), "", ""
+    host = normalize_host(host or "")
     try:
         try:
             text = read_text(path) if path.exists() else ""
         except ValueError as error:
             text, odd = path.read_text("latin-1"), f": {error}"
-        found = Logins(text.replace("\xa0", " "), path).authenticators(host or "")  # as web pages have blanks
+        found = Logins(text.replace("\xa0", " "), path).authenticators(host)  # as web pages have blanks
         if odd and found and not f"{found[0]}{found[2]}".isascii():
             raise Exit(BAD_CONFIG, f"Cannot read {path}{odd}")
         return (found[0], found[2] or "") if found else None
     except (netrc.NetrcParseError, OSError) as error:  # whose text may show a password
-        if text and not {host, "default"} & {*text.split()}:
+        if text and not {host, "default"} & {*map(normalize_host, text.split())}:
             return None
         where = (
             f"{path}: syntax error on line {error.lineno}" if isinstance(error, netrc.NetrcParseError) else str(path)

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from types import SimpleNamespace
 from typing import Any, NamedTuple
 
-from .ends import UNKNOWN, Exit, tell
+from ..exit_codes import UNKNOWN, Exit, tell
 
 Response = dict[str, Any]
 
@@ -31,11 +31,11 @@ class JobKey(NamedTuple):
         return self.env
 
 
-def named(value: Any) -> Any:
-    """Plain data whose fields are attributes, as Thrift's structures have them."""
+def add_attributes(value: Any) -> Any:
+    """Return plain data with its fields as attributes, like a Thrift structure."""
     if isinstance(value, dict):
-        return SimpleNamespace(**{name: named(item) for name, item in value.items()})
-    return [named(item) for item in value] if isinstance(value, list) else value
+        return SimpleNamespace(**{name: add_attributes(item) for name, item in value.items()})
+    return [add_attributes(item) for item in value] if isinstance(value, list) else value
 
 
 class Config:
@@ -48,7 +48,7 @@ class Config:
         return self._job.raw
 
     def job(self) -> Any:
-        return named(self._configuration())
+        return add_attributes(self._configuration())
 
     def job_key(self) -> JobKey:
         return self._key
@@ -94,7 +94,7 @@ POSITIONAL = {
 }
 
 
-def around(config: Config, method: str, call: Callable[[], Response], given: dict[str, Any]) -> Response:
+def call_with_hooks(config: Config, method: str, call: Callable[[], Response], given: dict[str, Any]) -> Response:
     """Make the call between its hooks: pre_, which may stop it, and post_ or err_."""
 
     def all_of(event: str, *more: Any) -> bool:
@@ -108,5 +108,5 @@ def around(config: Config, method: str, call: Callable[[], Response], given: dic
     except Exception as error:
         all_of("err", error)
         raise
-    all_of("post" if response.get("responseCode") == "OK" else "err", named(response))
+    all_of("post" if response.get("responseCode") == "OK" else "err", add_attributes(response))
     return response

@@ -8,7 +8,7 @@ import urllib.error
 import urllib.parse
 import urllib.request
 
-from .clusters import entry_of
+from ..clusters import entry_of
 
 HUB = "https://registry-1.docker.io"  # unless clusters.json has docker_registry
 TYPES = [f"application/vnd.{kind}+json" for kind in ("docker.distribution.manifest.v2", "oci.image.index.v1")]
@@ -21,7 +21,7 @@ class RegistryError(Exception):
 
 
 def ask(url: str, token: str | None = None) -> http.client.HTTPMessage:
-    """The headers of what is there."""
+    """Send a HEAD request to the registry, and return the response headers."""
     headers = {"Accept": ", ".join(TYPES), **({"Authorization": f"Bearer {token}"} if token else {})}
     request = urllib.request.Request(url, headers=headers, method="HEAD")
     with urllib.request.urlopen(request, timeout=PATIENCE) as answer:

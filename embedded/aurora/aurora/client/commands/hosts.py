@@ -6,9 +6,9 @@ import os
 import subprocess
 from pathlib import Path
 
+from ..client import Api
+from ..exit_codes import BAD_PARAMETER, FAILED, Exit, tell, wait
 from . import safety
-from .client import Api
-from .ends import BAD_PARAMETER, FAILED, Exit, tell, wait
 from .machines import names
 
 PAUSE, PATIENCE = 2, 300  # seconds; upstream looks every 5 s, and gives up after 5 minutes as well

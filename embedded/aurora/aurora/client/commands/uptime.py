@@ -7,7 +7,7 @@ import re
 import time
 from typing import Any, NamedTuple
 
-from .client import Api
+from ..client import Api
 from .command import LIVE, Command, Task
 
 SECONDS = {"d": 86400, "h": 3600, "m": 60, "s": 1}

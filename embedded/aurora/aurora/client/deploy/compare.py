@@ -6,9 +6,9 @@ import json
 from collections.abc import Hashable
 from typing import Any, NamedTuple
 
-from .command import spans
+from ..commands.command import spans
+from ..commands.updates import lines
 from .scope import within
-from .updates import lines
 
 SAME, CREATE, UPDATE, REMOVE, LEFT, REFUSED = "same", "create", "update", "remove", "left", "refused"
 OF_CRONS = ("cronSchedule", "instanceCount")

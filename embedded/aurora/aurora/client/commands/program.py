@@ -8,8 +8,8 @@ import re
 import sys
 from typing import Any, Callable, NoReturn
 
-from .. import VERSION
-from .ends import BAD_COMMAND, BAD_PARAMETER, INTERRUPTED, UNKNOWN, Exit
+from ... import VERSION
+from ..exit_codes import BAD_COMMAND, BAD_PARAMETER, INTERRUPTED, UNKNOWN, Exit
 
 Commands = dict[str, tuple[Callable[[argparse.Namespace], object], dict[str, Any]]]
 

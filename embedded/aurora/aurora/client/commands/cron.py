@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`aurora cron`: jobs that the scheduler starts by the clock."""
 
+from ..exit_codes import BAD_PARAMETER, FAILED, Exit, tell
 from .command import Command
-from .ends import BAD_PARAMETER, FAILED, Exit, tell
 
 
 def schedule(command: Command) -> None:

@@ -9,12 +9,12 @@ import shlex
 from collections.abc import Callable
 from typing import Any
 
-from ..common.states import TERMINAL
+from ...common.states import TERMINAL
+from ..client import Api
+from ..clusters import entry_of
+from ..exit_codes import BAD_PARAMETER, Exit, tell
 from . import hosts, quota, recovery, safety, uptime
-from .client import Api
-from .clusters import entry_of
 from .command import ACTIVE
-from .ends import BAD_PARAMETER, Exit, tell
 from .program import Commands, run
 
 Options = argparse.Namespace

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What job files would change in a cluster: `python3 -m aurora.client.plan`, for what aurora.client.files has read.
+"""What job files would change in a cluster: `python3 -m aurora.client.deploy.plan`, for what aurora.client.deploy.files has read.
 
-The plan is kept in a file, by which aurora.client.carry carries it out.
+The plan is kept in a file, by which aurora.client.deploy.apply carries it out.
 """
 
 import concurrent.futures
@@ -12,14 +12,15 @@ import sys
 from pathlib import Path
 from typing import Any, NoReturn
 
-from ..common.states import KEY
-from . import compare, describe, same
-from .client import Api, words
-from .clusters import clusters
-from .command import ACTIVE, instance_of, last_event
-from .ends import INTERRUPTED, Exit
-from .quota import amounts
-from .updates import GOING
+from ...common.states import KEY
+from ..client import Api, words
+from ..clusters import clusters
+from ..commands.command import ACTIVE, instance_of, last_event
+from ..commands.quota import amounts
+from ..commands.updates import GOING
+from ..exit_codes import INTERRUPTED, Exit
+from ..job_files import describe, same
+from . import compare
 
 AT_ONCE = 8  # questions to the scheduler
 Plain = dict[str, Any]
@@ -102,7 +103,7 @@ class Cluster:
         return compare.quotas({role: quota["amounts"] for role, quota in wanted.items()}, has, refusals)
 
     def plan(self, read: Plain, only: list[str], remove: list[str]) -> tuple[list[compare.Row], dict[str, Plain]]:
-        """Return the rows, and for those that change something what carry.py does, by kind and key."""
+        """Return the rows, and for those that change something what apply.py does, by kind and key."""
         jobs, tiers = read["jobs"], self.api.call("getTierConfigs")
         seen = self.look(jobs)
         running = {key: [*found.values()] for key, found in [*seen.ended.items(), *seen.active.items()]}

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Carries out the plan that aurora.client.plan has kept, for some seconds at a time: `python3 -m aurora.client.carry`.
+"""Carries out the plan that aurora.client.deploy.plan has kept, for some seconds at a time: `python3 -m aurora.client.deploy.apply`.
 
 Who calls it can tell people meanwhile how far it is. All that it begins goes on in the cluster without it, and what it knows of that
 is in a file beside the plan. So it can be cut off at any moment.
@@ -11,13 +11,13 @@ import time
 from pathlib import Path
 from typing import Any
 
-from ..common.states import TERMINAL
-from . import same
-from .client import Api, words
-from .command import ACTIVE, last_event
-from .ends import NETWORK, TIMEOUT, Exit
+from ...common.states import TERMINAL
+from ..client import Api, words
+from ..commands.command import ACTIVE, last_event
+from ..commands.updates import CLIENT_ID, ENDS, PAUSED
+from ..exit_codes import NETWORK, TIMEOUT, Exit
+from ..job_files import same
 from .plan import by_job, finish, key_of, refusal, write
-from .updates import CLIENT_ID, ENDS, PAUSED
 
 WAITING, GOING, DONE, FAILED, LEFT_OUT = "waiting", "going", "done", "failed", "left out"
 ORDER = {"create": 1, "update": 2, "remove": 3}

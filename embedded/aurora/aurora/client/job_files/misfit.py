@@ -8,7 +8,7 @@ from typing import Any
 from pystachio import Empty, Integer, String
 from pystachio.base import Object
 
-from ..common.text import read_text
+from ...common.text import read_text
 from .stand_ins import Written
 
 CoercionError = Object.CoercionError

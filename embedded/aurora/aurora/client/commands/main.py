@@ -10,7 +10,7 @@ import sys
 import warnings
 from typing import Any, Callable
 
-from .. import VERSION
+from ... import VERSION
 from . import cron, first_client, jobs, quota, tasks, updates, uptime
 from .command import Command
 from .program import Commands, run

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The jobs of many job files, read in one process: `python3 -b -m aurora.client.files`, with PYTHONHASHSEED=0 as `aurora` has it.
+"""The jobs of many job files, read in one process: `python3 -b -m aurora.client.deploy.files`, with PYTHONHASHSEED=0 as `aurora` has it.
 
 Job files are programs. So this asks no scheduler and needs no login, and who runs it need not be the one who changes the cluster.
 """
@@ -13,8 +13,8 @@ import sys
 from collections.abc import Iterator
 from typing import Any
 
-from ..common.text import read_text
-from . import config, describe, registry
+from ...common.text import read_text
+from ..job_files import config, describe, registry
 from .scope import within
 
 PATIENCE = 60  # seconds for one file

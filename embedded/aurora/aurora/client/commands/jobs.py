@@ -8,10 +8,10 @@ import time
 import webbrowser
 from typing import Any
 
-from ..common.states import KEY, TERMINAL
-from .clusters import clusters
+from ...common.states import KEY, TERMINAL
+from ..clusters import clusters
+from ..exit_codes import BAD_PARAMETER, FAILED, TIMEOUT, Exit, tell, wait
 from .command import ACTIVE, Command, Task, instance_of, moment, spans
-from .ends import BAD_PARAMETER, FAILED, TIMEOUT, Exit, tell, wait
 
 SETTLED = ("RUNNING", "KILLING", "RESTARTING", "PREEMPTING", "DRAINING", "PARTITIONED", *TERMINAL)
 UNITS = {"numCpus": ("cpus", ""), "ramMb": ("ram", " MB"), "diskMb": ("disk", " MB"), "numGpus": ("gpus", "")}

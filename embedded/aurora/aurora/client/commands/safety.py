@@ -3,11 +3,11 @@
 
 import argparse
 
-from ..common.text import read_text
+from ...common.text import read_text
+from ..client import Api
+from ..exit_codes import BAD_CONFIG, Exit
 from . import uptime
-from .client import Api
 from .command import parse
-from .ends import BAD_CONFIG, Exit
 from .machines import names
 
 Options = argparse.Namespace

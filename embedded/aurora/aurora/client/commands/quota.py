@@ -6,9 +6,9 @@ import json
 import re
 from typing import Any
 
-from .client import Api
+from ..client import Api
+from ..exit_codes import BAD_PARAMETER, Exit, tell
 from .command import Command
-from .ends import BAD_PARAMETER, Exit, tell
 
 UNITS = {
     "numCpus": ("CPU", " core(s)"),

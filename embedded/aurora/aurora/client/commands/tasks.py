@@ -9,9 +9,9 @@ import sys
 from pathlib import Path
 from typing import Any
 
-from .clusters import entry_of
+from ..clusters import entry_of
+from ..exit_codes import BAD_CONFIG, BAD_PARAMETER, Exit
 from .command import LIVE, Command, Task, parse
-from .ends import BAD_CONFIG, BAD_PARAMETER, Exit
 
 NO_SHELL = "This account is currently not available"  # what nologin says, the shell of roles such as www-data
 

@@ -9,12 +9,12 @@ import time
 import webbrowser
 from typing import Any, Callable
 
-from ..common.states import KEY, TERMINAL
-from ..protocol.structures import ENUMERATIONS
-from . import describe, hooks
-from .client import Api
-from .clusters import clusters
-from .ends import API_ERROR, BAD_CONFIG, BAD_PARAMETER, FAILED, TIMEOUT, Exit, tell
+from ...common.states import KEY, TERMINAL
+from ...protocol.structures import ENUMERATIONS
+from ..client import Api
+from ..clusters import clusters
+from ..exit_codes import API_ERROR, BAD_CONFIG, BAD_PARAMETER, FAILED, TIMEOUT, Exit, tell
+from ..job_files import describe, hooks
 
 Task = dict[str, Any]
 ACTIVE = [state for state in ENUMERATIONS["ScheduleStatus"] if state not in (*TERMINAL, "INIT")]
@@ -88,7 +88,7 @@ class Command:
 
     def config(self, call: str, *arguments: Any) -> Any:
         """What config.load or config.names makes of the file."""
-        from . import config  # here, because pystachio takes as long to load as all the rest
+        from ..job_files import config  # here, because pystachio takes as long to load as all the rest
 
         given = self.options.bind, getattr(self.options, "read_json", False)
         try:
@@ -133,7 +133,9 @@ class Command:
             **given,
             "config": config,
         }
-        return lambda **arguments: hooks.around(config, method, lambda: self.api.request(call, **arguments), known)
+        return lambda **arguments: hooks.call_with_hooks(
+            config, method, lambda: self.api.request(call, **arguments), known
+        )
 
     # --- its tasks ---------------------------------------------------------------------------------------------------
 

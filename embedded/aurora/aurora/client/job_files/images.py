@@ -4,7 +4,7 @@
 import re
 from typing import Any
 
-from ..common.image_forms import wrong_name, wrong_parameter, wrong_path
+from ...common.image_forms import wrong_name, wrong_parameter, wrong_path
 from .containers import JobError, container
 
 # The agent brings it, the executor does, or nobody. Clusters of which nothing is said are told all, as by upstream's client.

@@ -4,9 +4,9 @@
 import argparse
 import re
 
-from .client import Api
+from ..client import Api
+from ..exit_codes import tell
 from .command import ACTIVE
-from .ends import tell
 
 Options = argparse.Namespace
 

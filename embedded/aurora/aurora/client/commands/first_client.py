@@ -4,7 +4,7 @@
 import re
 import shlex
 
-from .ends import BAD_COMMAND, Exit, tell
+from ..exit_codes import BAD_COMMAND, Exit, tell
 
 COMMANDS = {
     "cancel_update": "update abort",

@@ -11,11 +11,11 @@ import uuid
 from pathlib import Path
 from typing import Any
 
-from ..common.states import KEY
-from . import describe, same
-from .client import words
+from ...common.states import KEY
+from ..client import words
+from ..exit_codes import BAD_PARAMETER, FAILED, UNKNOWN, Exit
+from ..job_files import describe, same
 from .command import Command, moment, parse, spans
-from .ends import BAD_PARAMETER, FAILED, UNKNOWN, Exit
 from .jobs import json_of
 
 ENDS = {"ROLLED_FORWARD": 0, "ROLLED_BACK": FAILED, "ABORTED": FAILED, "FAILED": UNKNOWN, "ERROR": UNKNOWN}

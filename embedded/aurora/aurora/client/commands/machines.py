@@ -3,8 +3,8 @@
 
 import re
 
-from ..common.text import read_text
-from .ends import BAD_PARAMETER, Exit
+from ...common.text import read_text
+from ..exit_codes import BAD_PARAMETER, Exit
 
 
 def names(listed: str | None, filename: str | None) -> list[str]:

@@ -20,9 +20,9 @@ with warnings.catch_warnings():
 
     from . import describe, misfit, python2, schema, stand_ins
 
-from ..common.text import read_text
-from ..protocol.structures import ENUMERATIONS
-from .ends import Exit
+from ...common.text import read_text
+from ...protocol.structures import ENUMERATIONS
+from ..exit_codes import Exit
 
 PORT = re.compile(r"\{\{thermos\.ports\[([^\[\]{}]+)\]\}\}")
 ON_THE_AGENT = re.compile(r"mesos\.(instance|hostname)|thermos\.(task_id|ports\[.*)")
