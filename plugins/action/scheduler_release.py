@@ -7,6 +7,7 @@ from __future__ import annotations
 from typing import Any
 
 from ansible.errors import AnsibleActionFail
+from ansible_collections.aurora.cluster.plugins.module_utils._logins import remove_login
 from ansible_collections.aurora.cluster.plugins.plugin_utils import _releases
 from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Action
 
@@ -20,7 +21,7 @@ OPTIONS = {
 def obstacle(release: _releases.Release, reason: str) -> str:
     """Return what a user reads who gets no package: what was asked, why it failed, and the other ways."""
     there = release.path.exists()
-    source = release.path if there else _releases.without_login(release.url)
+    source = release.path if there else remove_login(release.url)
     return (
         f"Cannot get the package for Aurora scheduler {release.release}. {source}: {reason}.\n"
         "Do one of the following:\n"

@@ -4,10 +4,10 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 
 from ansible.utils.display import Display
+from ansible_collections.aurora.cluster.plugins.module_utils._logins import remove_logins
 from ansible_collections.aurora.cluster.plugins.module_utils._machine import NEEDED_CONTROLLERS, writable_controllers
 from ansible_collections.aurora.cluster.plugins.module_utils._renamed import current
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import aligned
@@ -16,7 +16,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._summary import mac
 
 def without_userinfo(text: str) -> str:
     """Return a text that a person reads without the user and password of any URL in it."""
-    return re.sub(r"://[^/\s]*@", "://", text)
+    return remove_logins(text)
 
 
 def missing_controllers(mounts: str) -> list[str]:

@@ -17,6 +17,7 @@ from typing import NamedTuple
 
 from ansible.module_utils import urls
 from ansible_collections.aurora.cluster.plugins.module_utils import _debs, _text_file
+from ansible_collections.aurora.cluster.plugins.module_utils._logins import remove_login
 from ansible_collections.aurora.cluster.plugins.plugin_utils._deb_control import (
     HEADER,
     MAGIC,
@@ -40,19 +41,13 @@ class Kept(NamedTuple):
     new: bool
 
 
-def without_login(url: str) -> str:
-    """Return an address without user and password, for messages."""
-    parts = urllib.parse.urlsplit(url)
-    return parts._replace(netloc=parts.netloc.rpartition("@")[2]).geturl()
-
-
 def _proxy(url: str) -> str:
     """Return which proxy an address is asked through, as a part of a sentence."""
     parts = urllib.parse.urlsplit(url)
     found = urllib.request.getproxies().get(parts.scheme, "")
     if not found or urllib.request.proxy_bypass(parts.hostname or ""):
         return ""
-    return f" (through the proxy {without_login(found)})"
+    return f" (through the proxy {remove_login(found)})"
 
 
 def _chunks(url: str) -> Iterator[bytes]:

@@ -12,6 +12,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._clouds.errors impo
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.settings import Settings
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack import ini
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.errors import CloudStackError
+from ansible_collections.aurora.cluster.plugins.module_utils._logins import remove_login
 
 DEFAULT_REGION = "cloudstack"
 
@@ -142,7 +143,7 @@ def resolve(options, environ=None):
         try:
             values[option] = default if origin == "the default" else convert(value)
         except ValueError as exc:
-            shown = scrub(re.sub("//[^/]*@", "//********@", str(value)), [])
+            shown = scrub(remove_login(str(value), "********@"), [])
             # What float() says is no help to anybody.
             why = exc if str(exc).startswith(("Expected", "File not found")) else "Expected a number"
             raise CloudStackError(None, f"invalid value {shown!r} for {origin}", f"{why}.") from None

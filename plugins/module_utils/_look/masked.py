@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import re
 
+from ansible_collections.aurora.cluster.plugins.module_utils._logins import remove_logins
 from ansible_collections.aurora.cluster.plugins.module_utils._look import formats
 
 # Matches a secret's name up to the separator before its value (in JSON also "key": "password"), or the user and password of a URL.
@@ -22,7 +23,7 @@ def _shown(name: str, value: str) -> str:
     """Return a value with its secrets hidden. name is empty if the value includes its own name."""
     if PLACE.fullmatch(value) or not SECRET.search(f"{name}={value}"):
         return value
-    open_url = re.sub(r"://[^/]*@", f"://{HIDDEN}@", value)
+    open_url = remove_logins(value, f"{HIDDEN}@")
     return HIDDEN if SECRET.search(f"{name}={open_url.replace(f'://{HIDDEN}@', '://')}") else open_url
 
 

@@ -9,6 +9,8 @@ import time
 from collections.abc import Callable
 from typing import NamedTuple
 
+from ansible_collections.aurora.cluster.plugins.module_utils._logins import remove_logins
+
 PROPERTIES = ("ActiveState", "SubState", "UnitFileState", "Result", "ExecMainStatus", "NRestarts")
 SINCE = "ActiveEnterTimestampMonotonic"  # microseconds of the clock that time.monotonic reads
 # A unit that restarts this often during a wait will not come up, however long the wait.
@@ -87,14 +89,9 @@ def log(run: Run, unit: str, lines: int = 25) -> str:
     """Return the last useful lines of a unit's journal, without the user and password of any URL."""
     read = lines * 40  # an agent logs a line for each process of its tasks, a Java exception one for each frame
     _status, output, errors = run(["journalctl", "--no-pager", f"--lines={read}", "--output=cat", f"--unit={unit}"])
-    return without_userinfo(telling(output, lines) or errors)
+    return remove_logins(telling(output, lines) or errors)
 
 
 def remedy(text: str) -> str:
     """Return the fixes for known errors in a log; "" if it has no such errors."""
     return "\n".join(sentence for cause, sentence in REMEDIES if cause.search(text))
-
-
-def without_userinfo(text: str) -> str:
-    """Return a text for display, without the user and password of any URL in it."""
-    return re.sub(r"://[^/\s]*@", "://", text)

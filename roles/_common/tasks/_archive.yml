@@ -54,7 +54,7 @@
     - name: "Report the installation failure: {{ _common_archive_url | basename }}"
       ansible.builtin.fail:
         msg: >-
-          {{ inventory_hostname }}: failed to unpack the {{ _common_component }} archive {{ _common_archive_url | regex_replace('://[^/@]*@', '://') }}
+          {{ inventory_hostname }}: failed to unpack the {{ _common_component }} archive {{ _common_archive_url | aurora.cluster._remove_logins }}
           ({{ _common_component }}_archive_url, {{ _common_component }}_archive_checksum) to {{ _common_archive_directory }}:
           {{ ansible_failed_result.msg | default(ansible_failed_result) }}.
           Check that {{ _common_component }}_archive_url points to the archive and that the checksum matches.

@@ -8,7 +8,7 @@
 
 - name: Download {{ _common_fetched | basename }}
   ansible.builtin.get_url:
-    url: "{{ _common_fetched | regex_replace('://[^/@]*@', '://') }}"
+    url: "{{ _common_fetched | aurora.cluster._remove_logins }}"
     url_username: "{{ _common_fetched | urlsplit('username') | default('', true) | urldecode }}"
     url_password: "{{ _common_fetched | urlsplit('password') | default('', true) | urldecode }}"
     dest: "{{ _common_download_directory }}/{{ _common_fetched | basename }}"

@@ -15,7 +15,7 @@
         - _common_package_source.url is defined
         - not ansible_check_mode
       vars:
-        _common_url: "{{ _common_package_source.url | regex_replace('://[^/@]*@', '://') }}"
+        _common_url: "{{ _common_package_source.url | aurora.cluster._remove_logins }}"
         _common_login: "{{ _common_package_source.url | urlsplit }}"
         # Named after its place: apt refuses a repository that two files describe with a key each.
         _common_name: "{{ _common_url | regex_replace('^.*://') | regex_replace('[^A-Za-z0-9]+', '-') }}"

@@ -11,5 +11,5 @@
     expectation: >-
       {{ inventory_hostname }}: expected the Aurora scheduler to report a leader within {{ aurora_scheduler_health_timeout }} s
       (aurora_scheduler_health_timeout). The leader must be registered with the leading Mesos master at {{ aurora_scheduler_mesos_master_address |
-      regex_replace('://[^/@]*@', '://') }}.
+      aurora.cluster._remove_logins }}.
   when: not ansible_check_mode

@@ -10,5 +10,5 @@
     expectation: >-
       {{ inventory_hostname }}: expected the Mesos master to report a leader and recover its registry within {{ mesos_master_health_timeout }} s
       (mesos_master_health_timeout). At least {{ mesos_master_quorum }} of the masters ({{ groups['mesos_master'] | join(', ') }}) must be up, and
-      {{ mesos_master_zk | regex_replace('://[^/@]*@', '://') }} must be reachable.
+      {{ mesos_master_zk | aurora.cluster._remove_logins }} must be reachable.
   when: not ansible_check_mode

@@ -11,7 +11,6 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look.unit import (
     looping,
     remedy,
     show,
-    without_userinfo,
 )
 
 
@@ -62,20 +61,6 @@ def test_a_unit_that_gives_up_once_a_minute_does_not_run_in_circles(restarts, se
 def test_a_log_shows_no_password():
     line = 'Flags at startup: --quorum="1" --zk="zk://aurora:hush@zk1:2181/mesos"'
     assert log(says(line), "x.service") == 'Flags at startup: --quorum="1" --zk="zk://zk1:2181/mesos"'
-
-
-@pytest.mark.parametrize(
-    ("text", "shown"),
-    [
-        ("zk://aurora:hush@zk1:2181,zk2:2181/mesos", "zk://zk1:2181,zk2:2181/mesos"),
-        ("zk://aurora:h@sh@zk1:2181/mesos", "zk://zk1:2181/mesos"),
-        ("zk://zk1:2181/mesos@home", "zk://zk1:2181/mesos@home"),
-        ("zk1:2181", "zk1:2181"),
-        ("see http://zk1\nand mail to me@zk1", "see http://zk1\nand mail to me@zk1"),
-    ],
-)
-def test_user_and_password_are_taken_out(text, shown):
-    assert without_userinfo(text) == shown
 
 
 def test_a_log_leaves_out_what_hides_the_cause():
