@@ -1,6 +1,6 @@
 ---
 # Words that make a message or page hard to read, and what to write instead. Patterns are regular expressions, whatever the case of letters.
-# tools/plain_english.py looks for them in pages, messages, task names and descriptions, and in the comments of the Python files that it lists.
+# tools/plain_english.py looks for them in pages, messages, task names and descriptions, and in new or changed comments.
 - {avoid: '\banew\b', use: again}
 - {avoid: '\bmend(s|ed|ing)?\b', use: fix}
 - {avoid: '\bbut for\b', use: except}
