@@ -8,6 +8,7 @@ import pathlib
 import tempfile
 
 from packing import is_current, pack, run
+from portability import write_depends
 
 PREFIX = "usr/lib/mesos-java"
 # Below usr/ in the package mesos, and then below PREFIX: their places relative to one another stay the same.
@@ -17,7 +18,7 @@ HERE = pathlib.Path(__file__).resolve().parent
 
 def build(mesos: pathlib.Path) -> None:
     """Write the package beside the package of Mesos, unless it is current."""
-    control = (HERE / "debian/mesos-java.control").read_text()
+    control = write_depends((HERE / "debian/mesos-java.control").read_text())
     _name, version, architecture = mesos.stem.split("_")
     package = mesos.with_name(f"mesos-java_{version}_{architecture}.deb")
     mark = hashlib.sha256(mesos.read_bytes() + control.encode() + pathlib.Path(__file__).read_bytes()).hexdigest()

@@ -15,6 +15,12 @@ class BuildError(Exception):
     pass
 
 
+class UnsuitableSystem(BuildError):
+    """Another system could build the package."""
+
+    STATUS = 3  # build.py's exit status
+
+
 def run(*command: str | os.PathLike) -> str:
     print("+ " + " ".join(map(str, command)), flush=True)
     result = subprocess.run(command, check=False, stdout=subprocess.PIPE, text=True)
@@ -46,14 +52,15 @@ def pack(root: pathlib.Path, package: pathlib.Path, mark: str, text: str) -> Non
     (control / "control").write_text(f"{text}Installed-Size: {size}\n")
     (control / "conffiles").write_text("".join(f"/{f.relative_to(root)}\n" for f in files if "etc" in f.parts))
     (control / "fingerprint").write_text(mark + "\n")
-    for path in root.rglob("*"):  # whatever the caller's umask is
+    for path in root.rglob("*"):  # whatever the caller's umask is, and also where the directory is mounted noexec
         if not path.is_symlink():
-            path.chmod(0o755 if path.is_dir() or os.access(path, os.X_OK) else 0o644)
+            path.chmod(0o755 if path.is_dir() or path.stat().st_mode & 0o100 else 0o644)
     root.chmod(0o755)
     part = package.with_name(f".{package.name}.{os.getpid()}")
     try:
         os.environ["SOURCE_DATE_EPOCH"] = EPOCH
-        run("dpkg-deb", "--root-owner-group", "-Zzstd", "-z9", "--build", root, part)
+        # The control files get gzip, which preflight can read on a controller without dpkg.
+        run("dpkg-deb", "--root-owner-group", "-Zzstd", "-z9", "--no-uniform-compression", "--build", root, part)
         part.replace(package)
     finally:
         part.unlink(missing_ok=True)

@@ -79,5 +79,5 @@ def test_missing_compilers_are_named_in_one_message(user):
         status=2,
         PATH=str(programs),
     )
-    assert "g++, gcc, nm, strip not found; run: apt-get install binutils g++ gcc" in said
+    assert "g++, gcc, nm, objdump, strip not found; run: apt-get install binutils g++ gcc" in said
     assert not (user.project / "others").exists()

@@ -26,8 +26,17 @@ def dpkg_deb(*arguments):
 
 
 def test_name_and_version(package):
-    assert dpkg_deb("--show", package).split() == ["mesos", "1.11.0-3"]
+    assert dpkg_deb("--show", package).split() == ["mesos", "1.11.0-4"]
     assert dpkg_deb("--field", package, "Architecture").strip() == "amd64"
+
+
+def test_dependencies_exclude_systems_before_debian_12(package):
+    depends = dpkg_deb("--field", package, "Depends").strip().split(", ")
+    assert {"libc6 (>= 2.36)", "libstdc++6 (>= 12)", "libsvn1", "python3"} <= set(depends)
+
+
+def test_python_alone_can_read_the_control_files(package):
+    assert package.read_bytes()[72:86] == b"control.tar.gz"
 
 
 def test_every_program_is_there(root):
@@ -83,6 +92,7 @@ def test_the_library_for_java_collides_with_no_package_of_mesos(package, tmp_pat
     java_package.build(copy)
     java = tmp_path / package.name.replace("mesos_", "mesos-java_")
     assert dpkg_deb("--field", java, "Provides").strip() == "mesos (= 1.11.0)"
+    assert dpkg_deb("--field", java, "Depends").startswith("libc6 (>= 2.36), ")
     files = [line.split()[5] for line in dpkg_deb("--contents", java).splitlines() if not line.startswith("d")]
     assert all(file.startswith(("./usr/lib/mesos-java/", "./usr/share/doc/mesos-java/")) for file in files)
     subprocess.run(["dpkg-deb", "-x", java, tmp_path / "root"], check=True)

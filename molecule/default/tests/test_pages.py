@@ -94,7 +94,7 @@ def test_the_status_is_told_in_the_terminal_and_on_one_page(page, tmp_path):
         )
     }
     assert set(re.findall(r"http://\S+", run.said)) == interfaces
-    assert re.search(r"^mesos_master  +1\.11\.0-3  +mesos-master  +-$", run.said, re.MULTILINE), run.said
+    assert re.search(r"^mesos_master  +1\.11\.0-4  +mesos-master  +-$", run.said, re.MULTILINE), run.said
     assert re.search(r"^Tasks  +1 running$", run.said, re.MULTILINE), run.said
 
     document = page(file.as_uri())

@@ -397,7 +397,7 @@ def test_a_release_stands_alone(beside, named):
 @pytest.mark.parametrize(
     ("variables", "package"),
     [
-        ({}, "mesos=1.11.0-3"),
+        ({}, "mesos=1.11.0-4"),
         ({"aurora_cluster_mesos_distribution": "clusterd"}, "aventer-mesos=1.11.0-0.9.0*"),
         (
             {"aurora_cluster_mesos_distribution": "clusterd", "mesos_master_package_version": "1.11.1"},
