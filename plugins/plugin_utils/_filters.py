@@ -32,6 +32,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils import (
     _summary,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Filters
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import reader
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import (
     hosts_of_plays,
     machine_updates,
@@ -101,6 +102,7 @@ class FilterModule(Filters):
             "cluster_problems": cluster_problems.cluster_problems,
             "machine_problems": machine_problems.machine_problems,
             "_machines_without_address": machine_problems.machines_without_address,
+            "_read": reader.read_in_template,
             "_replaced_jobs": _replacement.job_plan,
             "_replacement": _replacement.begin,
             "_scheduler_kind": _scheduler_kind.scheduler_kind,

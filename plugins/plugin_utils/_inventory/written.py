@@ -73,8 +73,26 @@ def spelling(value: object, name: object = None) -> str | None:
     return _spelling(*place, plain)
 
 
+def spellings(value: object, name: object = None) -> Iterator[str | None]:
+    """Yield how each number and truth value in a value is written. Equal values with equal spellings have equal problems."""
+    if isinstance(value, Mapping):
+        for key, item in value.items():
+            yield from spellings(key)
+            yield from spellings(item, key)
+    elif isinstance(value, (list, tuple)):
+        for item in value:
+            yield from spellings(item)
+    else:
+        yield spelling(value, name)
+
+
 def _same_text(written: str, value: object) -> bool:
     return written.lower() == str(value).lower()
+
+
+def _same_word(written: str, value: object) -> bool:
+    """For text that Mesos does not read as a number."""
+    return _same_text(written, value)
 
 
 def _same_setting(written: str, value: object) -> bool:
@@ -143,4 +161,5 @@ def written_problems(name: str, value: object, option: Mapping[str, object]) -> 
         return []
     kind = option.get("elements") or option.get("type", "str")
     same: Same = _same_setting if kind in ("str", "path") or name.endswith("_environment") else _same_number
+    same = _same_word if option.get("text") else same
     return list(_problems(name, value, None, _same_text if name == "mesos_slave_attributes" else same))

@@ -3,6 +3,7 @@
 # `value` is a regular expression for the text or number, for each item of a list, or for each value of a dictionary, and `is` says it in words;
 # `name` and `name_is` are the same for a dictionary's names. With `lists`, a value of a dictionary may be a list of them; one that is `secret`
 # is not shown. Python's rules hold, where (?!…) refuses what begins like that.
+# `shortest` makes the value a Prometheus duration of at least that length. A role's variable gets `commas` and `text` (see variables.yml) here.
 - variables: ["*_package_name"]
   value: "[a-z0-9][a-z0-9+.-]+"
   is: the name of a Debian package
@@ -48,9 +49,10 @@
 - variables: [cluster_monitoring_data_dir]
   value: "(/+[^/\\s\"'$%\\\\]+)+/*"
   is: *path
-- variables: [cluster_monitoring_retention, cluster_monitoring_interval]
-  value: "([0-9]+(y|w|d|h|m|s|ms))+"
-  is: a Prometheus duration, such as 15s or 30d
+- variables: [cluster_monitoring_retention]
+  shortest: 2h
+- variables: [cluster_monitoring_interval]
+  shortest: 1ms
 - variables: [cluster_monitoring_alerts_to]
   value: "|[^@\\s]+@[^@\\s/]+|https?://\\S+"
   is: an email address or an Alertmanager webhook URL

@@ -11,9 +11,10 @@ from ansible_collections.aurora.cluster.plugins.module_utils._components import 
 from ansible_collections.aurora.cluster.plugins.plugin_utils import _mesos
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import cluster_hosts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import READ_BY_OTHERS
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import find_problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import did_you_mean, misspelt
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.written import written_problems
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.written import spellings
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.passed_over import (
     check_passed_over,
     check_reconfiguration,
@@ -21,7 +22,6 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.passed_o
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.proxies import check_proxies
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.resources import check_resources
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.units import check_unit_options
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.values import value_problems
 
 # Mesos' own name for what the role, as Aurora's documents, calls a slave.
 FORMER_PREFIX = ("mesos_agent_", "mesos_slave_")
@@ -111,12 +111,10 @@ def check_types(hosts, groups, known, problems):
     for host in cluster_hosts(groups):
         for variable, value in hosts[host].items():
             if variable in known.options and not isinstance(value, Unresolved):
-                written = written_problems(variable, value, known.options[variable])
-                case = variable, repr(value)
+                case = variable, repr(value), *spellings(value)
                 if case not in found:
-                    found[case] = value_problems(variable, value, known.options[variable], known.forms)
-                # Of a single value, what was written says more than what came of it.
-                for problem in written + (found[case] if not written or isinstance(value, (dict, list)) else []):
+                    found[case] = find_problems(variable, value, known)
+                for problem in found[case]:
                     problems.add(problem, host)
 
 

@@ -8,7 +8,7 @@ from datetime import date
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import roles
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import values as preflight
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import values as preflight
 
 KNOWN = roles.load_roles()
 

@@ -14,6 +14,7 @@ import re
 from collections.abc import Mapping
 
 from ansible.module_utils.parsing.convert_bool import BOOLEANS
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.durations import check_duration
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import did_you_mean
 
 
@@ -27,7 +28,7 @@ def is_text(value):
 
 
 TYPES = {
-    "bool": (lambda value: isinstance(value, (bool, str)) and str(value).lower() in BOOLEANS, "true or false"),
+    "bool": (lambda value: isinstance(value, (int, str)) and str(value).lower() in BOOLEANS, "true or false"),
     "dict": (lambda value: isinstance(value, Mapping), "a dictionary"),
     "float": (lambda value: is_number(value, (int, float)) or re.fullmatch(r"-?\d+(\.\d+)?", str(value)), "a number"),
     "int": (
@@ -87,6 +88,9 @@ def form_of(name, forms):
 
 def form_problems(name, value, form):
     """Yield what is not written as it has to be: a text, each item of a list, or each name and value of a dictionary."""
+    if "shortest" in form:
+        yield from check_duration(name, str(value), form["shortest"])
+        return
     if isinstance(value, Mapping):
         for key, item in value.items():
             if not re.fullmatch(form.get("name", ".*"), str(key)):

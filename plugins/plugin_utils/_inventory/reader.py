@@ -1,0 +1,133 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The one reader for the variables that users set. Preflight reports what `find_problems` finds, and the work gets what `read` returns.
+
+A variable's spec is in its role's argument specs or in _preflight/variables.yml. Its form is in _preflight/forms.yml.
+"""
+
+from __future__ import annotations
+
+import datetime
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from ansible.errors import AnsibleError
+from ansible.module_utils.parsing.convert_bool import boolean
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import Known, effective_value, load_roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.values import form_of, value_problems
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.written import spelling, written_problems
+from jinja2 import pass_context
+from jinja2.runtime import Context, missing
+
+Spec = Mapping[str, Any]
+
+
+class InvalidValueError(AnsibleError):
+    """A variable has a value that preflight refuses too."""
+
+
+def _remove_tags(value: Any) -> Any:
+    """Return built-in types only. Ansible tags a value from a vault, and to_yaml would write it encrypted again."""
+    if isinstance(value, Mapping):
+        return {_remove_tags(key): _remove_tags(item) for key, item in value.items()}
+    if isinstance(value, (list, tuple)):
+        return [_remove_tags(item) for item in value]
+    if isinstance(value, str):
+        return "".join(iter(value))
+    if isinstance(value, bool):
+        return value
+    return int(value) if isinstance(value, int) else float(value) if isinstance(value, float) else value
+
+
+def _split_list(value: Any) -> list[Any]:
+    """Return the items of a list, or of a text with commas, without blanks around them and without empty items."""
+    if isinstance(value, (list, tuple)):
+        items = [one for item in value for one in (_split_list(item) if isinstance(item, (list, tuple)) else [item])]
+    else:
+        items = value.split(",") if isinstance(value, str) else [value]
+    items = [item.strip() if isinstance(item, str) else item for item in items]
+    return [item for item in items if item is not None and item != ""]
+
+
+def _find_spec(name: str, known: Known) -> Spec:
+    """Return a variable's spec. A role's spec may have only Ansible's keys, so the form adds the reader's keys."""
+    form = form_of(name, known.forms) or {}
+    return {**known.options[name], **{key: form[key] for key in ("commas", "text") if key in form}}
+
+
+def _tidy(value: Any, spec: Spec) -> Any:
+    """Return a value in the shape that its spec describes, if the user has chosen another valid spelling."""
+    if spec.get("commas"):
+        return _split_list(value)
+    if spec.get("type") == "bool" and isinstance(value, str):
+        value = value.strip()
+    # A pipeline writes -e reset_data=$WIPE.
+    return spec["default"] if spec.get("optional") and value in ("", None) else value
+
+
+def _convert(value: Any, spec: Spec) -> Any:
+    kind = spec.get("type", "str")
+    if kind == "list":
+        items = [_convert(item, {"type": spec.get("elements", "raw")}) for item in value]
+        return list(dict.fromkeys(items)) if spec.get("commas") else items
+    converters: dict[str, Any] = {"bool": boolean, "int": int, "float": float, "str": str, "path": str}
+    return converters[kind](value) if kind in converters else value
+
+
+def find_problems(name: str, value: Any, known: Known) -> list[str]:
+    """Return what is wrong with the value of a variable."""
+    spec = _find_spec(name, known)
+    tidied = _tidy(value, spec)
+    if spec.get("selects") and not tidied and not isinstance(value, (list, tuple)):
+        return [f"{name} is empty, so it selects nothing: specify at least one name, or do not set the variable"]
+    written = written_problems(name, tidied, spec)
+    found: list[str] = value_problems(name, tidied, spec, known.forms)
+    if isinstance(tidied, (dict, list)):
+        return written + found
+    if (written or found) and isinstance(tidied, (int, float, datetime.date)) and spec.get("type") in ("str", "path"):
+        # Quotes are bad advice if the quoted value would be refused too.
+        quoted = spelling(tidied) or str(tidied).lower()
+        return value_problems(name, quoted, spec, known.forms) or written or found
+    # For a single value, what the user wrote says more than what YAML made of it.
+    return written or found
+
+
+def read(variables: Mapping[str, Any], name: str) -> Any:
+    """Return the value of a variable in the type of its spec, or its default, or None if it has neither.
+
+    `variables` are those of one machine, for example hostvars[host] or task_vars after templating.
+    """
+    known = load_roles()
+    spec = _find_spec(name, known)
+    if name not in variables:
+        return _remove_tags(spec.get("default", effective_value(variables, known.defaults, name)))
+    value = plain(variables[name])
+    if problems := find_problems(name, value, known):
+        host = variables.get("inventory_hostname")
+        raise InvalidValueError(f"{f'host {host}: ' if host else ''}{'; '.join(problems)}")
+    return _convert(_remove_tags(_tidy(value, spec)), spec)
+
+
+class _TemplateVariables(Mapping[str, Any]):
+    """The variables that a template sees."""
+
+    def __init__(self, context: Context) -> None:
+        self._context = context
+
+    def __getitem__(self, name: str) -> Any:
+        if (value := self._context.resolve_or_missing(name)) is missing:
+            raise KeyError(name)
+        return value
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._context.get_all())
+
+    def __len__(self) -> int:
+        return len(self._context.get_all())
+
+
+@pass_context
+def read_in_template(context: Context, name: str, variables: Mapping[str, Any] | None = None) -> Any:
+    """The filter _read: `'reset_data' | aurora.cluster._read`, or `| aurora.cluster._read(hostvars[host])` for another machine."""
+    return read(_TemplateVariables(context) if variables is None else variables, str(name))
