@@ -340,6 +340,17 @@ def test_graceful_stop_hands_over_at_once(cluster):
     assert running(cluster) == before
 
 
+def test_a_follower_exits_with_status_0_after_sigterm(cluster):
+    """Its election fails when the session closes, which must not count as a crash."""
+    ahead = cluster.start_scheduler("ahead", "127.0.0.130")  # leads if no other scheduler does
+    until("a scheduler leads", lambda: get(f"{ahead}/leaderhealth")[0] in (200, 503), 60)
+    for _ in range(8):  # two threads race, and the failing one won about every third time
+        follower = cluster.start_scheduler("follower", "127.0.0.131")
+        until("the follower sees the leader", lambda url=follower: get(f"{url}/leaderhealth")[0] == 503, 60)
+        assert cluster.stop("follower") == 0
+    assert cluster.stop("ahead") == 0
+
+
 def test_frozen_leader_leaves_when_it_wakes(cluster):
     frozen, before = cluster.processes.pop("third"), running(cluster)
     fresh = cluster.start_scheduler("fresh", "127.0.0.15")

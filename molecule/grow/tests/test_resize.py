@@ -95,4 +95,9 @@ def test_three_of_each_become_one_again(before):
     play("site.yml", *GROWN)
     play("playbooks/resize.yml")
     assert members(*NAMES) == [["one"]] * 3
+    for name in NAMES:
+        failed = CLUSTER.machine(name).check_output(
+            "systemctl list-units --failed --no-legend 'aurora-*' 'mesos-*' 'zookeeper*'"
+        )
+        assert not failed, name
     assert held() == before

@@ -10,16 +10,15 @@ from conftest import CLUSTER, NAMES, agents, task
 
 pytestmark = pytest.mark.operation
 
-UNITS = ["zookeeper", "mesos-master", "mesos-agent", "aurora-scheduler"]
+MEMBERS = {"zookeeper": ["one"], "mesos-master": ["one"], "mesos-agent": NAMES, "aurora-scheduler": ["one"]}
 
 
 def starts() -> dict[str, dict[str, int]]:
-    """unit -> machine -> when it was started, in microseconds of the clock that the machines of one computer share."""
+    """unit -> member -> when it was started, in microseconds of the clock that the machines of one computer share."""
     found = {}
-    for unit in UNITS:
+    for unit, names in MEMBERS.items():
         asked = f"systemctl show --property=ActiveEnterTimestampMonotonic --value {unit}"
-        times = {name: int(CLUSTER.machine(name).run(asked).stdout or 0) for name in NAMES}
-        found[unit] = {name: when for name, when in times.items() if when}
+        found[unit] = {name: int(CLUSTER.machine(name).check_output(asked)) for name in names}
     return found
 
 
@@ -47,7 +46,8 @@ def test_everything_restarts_while_another_run_is_kept_out():
 
     after = starts()
     for unit, members in before.items():
-        assert all(after[unit][name] > when for name, when in members.items()), unit
+        for name, when in members.items():
+            assert after[unit][name] > when, f"{unit} on {name} did not restart"
     canary, *others = sorted(after["mesos-agent"].values())
     assert canary < min(others)
     assert (task(), agents()) == (running, registered)

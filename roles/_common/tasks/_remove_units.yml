@@ -5,6 +5,14 @@
     state: absent
   loop: "{{ _common_units }}"
 
+# systemd keeps a failed unit even without its file, and then reports the machine as degraded.
+- name: "Clear the failed state of {{ _common_about.title }}"
+  ansible.builtin.command:
+    argv: "{{ ['systemctl', 'reset-failed'] + _common_units }}"
+  register: _common_cleared
+  changed_when: false
+  failed_when: _common_cleared.rc not in [0, 1] # 1: a unit is not loaded, so it has not failed
+
 - name: Reload systemd
   ansible.builtin.systemd_service:
     daemon_reload: true

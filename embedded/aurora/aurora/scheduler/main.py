@@ -30,7 +30,7 @@ class Program:
         self.credentials = security.credentials(options) if options.framework_authentication_file else None
         self.realm = security.realm(options)
         mesos.tls()  # now is the time to say that it is not possible
-        self.zk = self.scheduler = self.suspended = None
+        self.zk = self.scheduler = self.suspended = self.exit_code = None
         handler = type("Handler", (api.Api,), {"program": self})
         self.server = web.Server((options.ip or "0.0.0.0", options.http_port), handler)  # noqa: S104 - upstream's default
         self.host, self.port = options.hostname or socket.getfqdn(), self.server.server_port
@@ -42,13 +42,16 @@ class Program:
 
     def leave(self, reason, code=1):
         """The end, whatever other threads wait for. The supervisor starts us again after a code that is not 0."""
-        log.error("exiting: %s", reason)
+        # Closing the session makes other threads fail, and they call this too. The first reason decides the exit code.
+        if self.exit_code is None:
+            self.exit_code = code
+            log.error("exiting: %s", reason)
         self.state = "DEAD"
         if self.zk and self.zk.connected:  # closing the session lets another scheduler lead at once
             closing = threading.Thread(target=self.zk.stop, daemon=True)
             closing.start()
             closing.join(3)
-        os._exit(code)
+        os._exit(self.exit_code)
 
     def watch_session(self, state):
         """Somebody else may lead once the session is over, which ends unseen where no server answers."""
@@ -145,6 +148,8 @@ def main():
 
     def crash(error):
         """In doubt, start again from what is in ZooKeeper."""
+        if program.exit_code is not None:  # the scheduler is already stopping
+            return
         log.error("cannot continue", exc_info=error.exc_value)
         hint = "; the znodes were created with different -zk_digest_credentials" * isinstance(
             error.exc_value, NoAuthError

@@ -195,7 +195,7 @@ def test_a_unit_that_is_not_wanted_any_more_is_stopped_and_removed(unit, tmp_pat
     assert run({}, unwanted=[unit.name])["written"] == [str(unit)]
     assert (unit.exists(), settings.exists()) == (False, False)
     assert not run({}, unwanted=[unit.name])["changed"]
-    assert (tmp_path / "asked").read_text() == f"disable --now {unit.name}\n"
+    assert (tmp_path / "asked").read_text() == f"disable --now {unit.name}\nreset-failed {unit.name}\n"
 
 
 def test_a_drop_in_directory_is_deleted_with_its_last_file(tmp_path):
