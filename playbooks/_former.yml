@@ -1,10 +1,10 @@
 ---
-# Imported by a playbook that has another name now, with `former`, the one that it had.
-- name: Report the playbook's new name
+# Imported by each deprecated name of an internal playbook, with that name in `former`.
+- name: Report that the playbook is internal
   hosts: "{{ 'localhost,all' | aurora.cluster._with_whole_values }}"
   gather_facts: false
   tasks:
-    - name: Report the playbook's new name
+    - name: Report that the playbook is internal
       ansible.builtin.debug:
-        msg: This playbook has been renamed to {{ former | aurora.cluster._renamed('playbook') }}.
+        msg: "{{ former | aurora.cluster._deprecate_playbook }}"
       run_once: true

@@ -1,5 +1,5 @@
 ---
-- name: Report the playbook's new name
+- name: Report that the playbook is internal
   ansible.builtin.import_playbook: _former.yml
   vars:
     former: agents

@@ -12,26 +12,17 @@ from typing import Callable
 
 # Ansible wants each deprecation to name the major version that may end it.
 REMOVAL = "2.0.0"
+# Parts of other playbooks, which 0.2 offered without a page on them. Each now imports the file of its name with an underscore.
+INTERNAL_PLAYBOOKS = (
+    *("agents", "clients", "ensemble", "inventory", "look", "masters"),
+    *("members", "programs", "save", "state", "unlimited", "whole"),
+)
+USE_A_LISTED_PLAYBOOK = "Use aurora.cluster.site, or another playbook that playbooks/README.md lists"
 RENAMED = {
     "entry point": {"probe": "look"},
     "filter": {
         "cluster_units(group_names)": "cluster_units(groups, hostvars), applied to a machine",
         "machine_problems(groups, seen, hosts)": "machine_problems(groups, hosts), applied to the machine_info results",
-    },
-    # Parts of other playbooks, which 0.2 offered without a page on them.
-    "playbook": {
-        "agents": "_agents",
-        "clients": "_clients",
-        "ensemble": "_ensemble",
-        "inventory": "_inventory",
-        "look": "_look",
-        "masters": "_masters",
-        "members": "_members",
-        "programs": "_programs",
-        "save": "_save",
-        "state": "_state",
-        "unlimited": "_unlimited",
-        "whole": "_whole",
     },
     "value": {
         "duplicates=allow": "duplicates=warn",

@@ -68,6 +68,7 @@ class FilterModule(Filters):
             "_scheduler_addresses": _endpoints.scheduler_addresses,
             "setting": _endpoints.setting,
             "cluster_table": _former_filters.cluster_table,
+            "_deprecate_playbook": _former_filters.deprecate_playbook,
             "missing_controllers": _former_filters.missing_controllers,
             "_renamed": _former_filters.renamed,
             "without_userinfo": _former_filters.without_userinfo,

@@ -93,17 +93,18 @@ def test_entry_points(tmp_path):
 @pytest.mark.ansible
 def test_parts_of_playbooks():
     """With what is given to them, as `why` here."""
-    for name, new in _renamed.RENAMED["playbook"].items():
+    for name in _renamed.INTERNAL_PLAYBOOKS:
         told, goes_on = yaml.safe_load((ROOT / f"playbooks/{name}.yml").read_text())
         assert told["vars"] == {"former": name}
         assert (told["ansible.builtin.import_playbook"], goes_on["ansible.builtin.import_playbook"]) == (
             "_former.yml",
-            f"{new}.yml",
+            f"_{name}.yml",
         )
     command = ["ansible-playbook", "-i", "localhost,", "--limit=localhost", ROOT / "tests/released/0.2.0/parts.yml"]
     done = run_ansible(command, cwd=ROOT)
     said = " ".join((done.stdout + done.stderr).split())
-    assert "the playbook unlimited has been renamed to _unlimited" in said
+    assert "[DEPRECATION WARNING]: The playbook unlimited is internal. Use aurora.cluster.site, or another" in said
+    assert " _unlimited" not in said
     assert "All of it is counted. Run the playbook without --limit." in said
 
 
