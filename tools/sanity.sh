@@ -23,21 +23,17 @@ git -C "$copy" init --quiet
 git -C "$copy" add --all
 
 # ansible-test fills empty environments by downloading a script that installs pip, and takes a script
-# found in its cache first. A link to our own pip saves four seconds for each environment. Other versions of Python install their bundled pip.
+# found in its cache first. Python carries pip itself, and that is enough.
 pip_version="$(python3 - <<'PY'
 from ansible_test._internal.python_requirements import get_venv_packages
 from types import SimpleNamespace
 print(get_venv_packages(SimpleNamespace(version="3"))["pip"].replace(".", "_"))
 PY
 )"
-cat >"$home/.ansible/test/cache/get_pip_$pip_version.py" <<PY
-import ensurepip, os, sys, sysconfig
+cat >"$home/.ansible/test/cache/get_pip_$pip_version.py" <<'PY'
+import ensurepip
 
-ours = "$venv/lib/python%d.%d/site-packages/pip" % sys.version_info[:2]
-if os.path.isdir(ours):
-    os.symlink(ours, os.path.join(sysconfig.get_path("purelib"), "pip"))
-else:
-    ensurepip.bootstrap()
+ensurepip.bootstrap()
 PY
 
 # ansible-test hides PIP_* variables from pip; a configuration file reaches it.
@@ -57,17 +53,6 @@ done
 
 cd "$copy"
 sanity() { HOME="$home" PATH="$venv/bin:$bin:/usr/sbin:/usr/bin:/sbin:/bin" ansible-test sanity --color no "$@"; }
-
-# Garbage collection would take a quarter of pylint's time.
-sanity --prime-venvs "$@" >"$log" 2>&1 || { cat "$log"; exit 1; }
-for packages in "$home"/.ansible/test/venv/*/*/*/lib/python*/site-packages; do
-  echo 'import gc; gc.set_threshold(100_000, 50, 100)' >"$packages/fewer-collections.pth"
-  [ ! -L "$packages/pip" ] || rm "$packages/pip"
-done
-# The test `import` unloads all modules after each file, and would compile them again for the next file.
-for packages in "$home"/.ansible/test/venv/{sanity,sanity.import*}/*/*/lib/python*/site-packages; do
-  [ ! -d "$packages" ] || echo 'import builtins, functools; builtins.compile = functools.lru_cache(None)(compile)' >"$packages/compile-once.pth"
-done
 
 status=0
 sanity "$@" 2>&1 | tee "$log" || status=$?
