@@ -56,9 +56,11 @@ class Scenario:
     Arguments:
       cluster: the set's name (`instances_local_cluster`).
       inventories: what its playbooks are run with.
+      unchanged: whether each run starts the real ansible-playbook, instead of a fork of run_ansible.py's server.
     """
 
-    def __init__(self, cluster: str, *inventories: Path) -> None:
+    def __init__(self, cluster: str, *inventories: Path, unchanged: bool = False) -> None:
+        self.unchanged = unchanged
         self.state = Path("/var/lib/aurora-cluster") / cluster
         self.inventories = inventories
         self._machines: dict[str, object] = {}
@@ -128,7 +130,7 @@ class Scenario:
         **environment: str,
     ) -> Run:
         """Run ansible-playbook to its end. Only a run with other settings than the checkout's pays for a fresh start of Ansible."""
-        if cwd == ROOT and not environment:
+        if cwd == ROOT and not environment and not self.unchanged:
             done = run_ansible(self.command(arguments, variables), cwd=cwd, env=PLAIN, timeout=timeout)
             return Run.read(done.returncode, done.stdout + done.stderr)
         process = self.start(*arguments, cwd=cwd, variables=variables, **environment)

@@ -79,8 +79,10 @@ for scenario in "$@"; do
     exit 1
   fi
   log=".cache/molecule/$scenario.log"
-  # The runs of Ansible share their work, unless the scenario brings its own Ansible: cloudstack deploys with an unchanged one, as users do.
-  python tests/run_ansible.py molecule test --scenario-name "$scenario" 2>&1 | tee "$log"
+  # The runs of Ansible share their work, except in default and cloudstack. These deploy with the oldest and the newest Ansible, unchanged.
+  shared=(python tests/run_ansible.py)
+  [ "$scenario" != default ] || shared=()
+  "${shared[@]}" molecule test --scenario-name "$scenario" 2>&1 | tee "$log"
   # Counted to the end: a grep that leaves at the first match would break the pipe, which pipefail takes for a failure.
   passed="$(sed 's/\x1b\[[0-9;]*m//g' "$log" | grep -cE '(^|[^0-9])[1-9][0-9]* passed' || true)"
   if [ "$passed" -eq 0 ]; then

@@ -8,7 +8,7 @@ import os
 import pytest
 from scenario import ROOT, Scenario
 
-CLUSTER = Scenario(os.environ["CLUSTER"], ROOT / "inventory/local.yml")
+CLUSTER = Scenario(os.environ["CLUSTER"], ROOT / "inventory/local.yml", unchanged=True)
 
 
 @pytest.fixture
