@@ -16,7 +16,7 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
-    container:
+    container: &debian
       image: debian:12
       # The tests make machines of their own: systemd-nspawn containers with a bridge, cgroups and overlay mounts. An overlay cannot lie on another.
       options: --privileged --cgroupns host
@@ -24,9 +24,28 @@ jobs:
         - /sys/fs/cgroup:/sys/fs/cgroup
         - /var/lib/aurora-cluster
     steps:
-      - name: Install git, without which the checkout is no repository
-        run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates git
-      - uses: actions/checkout@v5
-      - name: Let root use a repository that belongs to the runner
+      - &git
+        name: Install git, without which the checkout is no repository
+        run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates git make
+      - &checkout
+        uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # the linter of words and the tests of releases read the history
+      - &owner
+        name: Let root use a repository that belongs to the runner
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run
+  long:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [layouts, embedded, exoscale, hosts, partial, sources, secured, grow, ha, aurora]
+    container: *debian
+    steps:
+      - *git
+      - *checkout
+      - *owner
+      - run: make long-${{ matrix.part }} AURORA=0.25.0

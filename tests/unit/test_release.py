@@ -30,33 +30,40 @@ def clone(tmp_path) -> Path:
     (clone / "changelogs/fragments/new.yml").write_text("---\nminor_changes:\n  - site - does something new.\n")
     git(clone, "add", "--all")
     git(clone, "commit", "--quiet", "--message", "Do something new")
-    (clone / ".cache").mkdir()
+    (clone / ".cache/passed").mkdir(parents=True)
+    for part in subprocess.check_output([clone / "tools/long_test.sh"], text=True).split():
+        (clone / ".cache/passed" / part).write_text(git(clone, "rev-parse", "HEAD") + "\n")
     for passed in ("tested", "taken-over"):
         (clone / ".cache" / passed).write_text(git(clone, "rev-parse", "HEAD^{tree}") + "\n")
     return clone
 
 
 @pytest.mark.ansible  # ansible-galaxy makes the archive
-def test_one_command_makes_version_changelog_tag_and_archive(clone):
+def test_one_command_makes_version_changelog_and_archive(clone):
     done = release(clone, "77.1.0")
     assert done.returncode == 0, done.stderr
     assert "site - does something new." in (clone / "CHANGELOG.rst").read_text().partition("v77.1.0")[2]
-    assert git(clone, "describe", "HEAD~1") == "v77.1.0"
-    assert "\nversion: 77.1.0\n" in git(clone, "show", "v77.1.0:galaxy.yml")
-    assert "\nversion: 77.2.0-dev0\n" in (clone / "galaxy.yml").read_text()
+    assert git(clone, "log", "-1", "--format=%s") == "Release 77.1.0"
+    assert "\nversion: 77.1.0\n" in (clone / "galaxy.yml").read_text()
     assert git(clone, "status", "--porcelain") == ""
     assert (clone / ".cache/aurora-cluster-77.1.0.tar.gz").exists()
     assert (clone / "tests/released/77.1.0.json").exists()
-    assert "77.1.0 is tagged already" in release(clone, "77.1.0").stderr
+    assert "77.1.0 is released already" in release(clone, "77.1.0").stderr
     assert "changelogs/fragments is empty" in release(clone, "77.2.0").stderr
 
 
-def test_the_tree_has_a_version_that_is_not_released_yet():
+def test_a_tree_with_changes_has_a_version_that_is_not_released_yet():
     version = yaml.safe_load((ROOT / "galaxy.yml").read_text())["version"]
-    if f"v{version}" not in git(ROOT, "tag", "--points-at", "HEAD").splitlines():
-        assert not (ROOT / f"tests/released/{version}.json").exists(), (
-            f"{version} is released: set the next one in galaxy.yml"
-        )
+    released = (ROOT / f"tests/released/{version.partition('-')[0]}.json").exists()
+    assert not (released and list(ROOT.glob("changelogs/fragments/*.yml"))), "set the next version in galaxy.yml"
+
+
+def test_each_long_test_must_have_passed_since_the_last_release(clone):
+    (clone / ".cache/passed/hosts").unlink()
+    (clone / ".cache/passed/ha").write_text(git(clone, "rev-parse", "6f65dec2") + "\n")
+    done = release(clone, "77.1.0")
+    assert done.stderr.endswith("have not passed since the last release: make long-hosts long-ha\n")
+    assert (done.returncode, git(clone, "status", "--porcelain")) == (1, "")
 
 
 def test_clusters_of_earlier_releases_are_asked_for(clone):
@@ -65,7 +72,7 @@ def test_clusters_of_earlier_releases_are_asked_for(clone):
     git(clone, "commit", "--quiet", "--all", "--message", "Ask")
     (clone / ".cache/tested").write_text(git(clone, "rev-parse", "HEAD^{tree}") + "\n")
     done = release(clone, "77.1.0")
-    assert (done.stdout, done.returncode) == ("asked\n", 3)
+    assert (done.stdout.splitlines()[-1], done.returncode) == ("asked", 3)
 
 
 def test_nothing_is_released_without_a_version_or_with_changes_that_are_not_committed(clone):

@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import importlib.util
+import subprocess
 from pathlib import Path
 
 TOOLS = Path(__file__).parents[2] / "tools"
@@ -33,3 +34,10 @@ def test_a_task_that_was_started_anew_has_another_process(tmp_path, monkeypatch)
     sizes = iter([1, 2])  # it goes on to write
     monkeypatch.setattr(look.Path, "stat", lambda _path: type("Stat", (), {"st_size": next(sizes)}))
     assert look.process(file) == ("7 9", 3)
+
+
+def test_each_release_is_a_commit_of_this_history():
+    releases = load("takeover").find_releases()
+    assert releases["0.4.0"] == "6f65dec2"
+    for commit in releases.values():
+        subprocess.run(["git", "merge-base", "--is-ancestor", commit, "HEAD"], cwd=TOOLS, check=True)

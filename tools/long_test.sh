@@ -1,0 +1,29 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# long_test.sh PART   run one part of the long tests, and record for tools/release.sh at which commit it passed
+# long_test.sh        list the parts
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+parts=(layouts embedded exoscale hosts partial sources secured grow ha aurora)
+[ "$#" -gt 0 ] || { printf '%s\n' "${parts[@]}"; exit; }
+part=$1
+[[ " ${parts[*]} " = *" $part "* ]] || { echo "long-$part: there is no such part. The parts are: ${parts[*]}" >&2; exit 2; }
+if [ "$part" = aurora ] && [ -z "${AURORA:-}" ]; then
+  echo "long-aurora: left out, because it needs the upstream scheduler: make long-aurora AURORA=/path/to/archive.tar"
+  exit
+fi
+
+record=".cache/passed/$part"
+rm -f "$record"
+commit=""
+[ -n "$(git status --porcelain)" ] || commit="$(git rev-parse HEAD)"
+case "$part" in
+  layouts) pytest --numprocesses 2 --dist loadgroup -m operation tests/layouts ;;
+  embedded) for tests in embedded/*/tests; do pytest -m slow "$tests"; done ;;
+  *) tools/molecule.sh "$part" ;;
+esac
+echo "long-$part: passed after $SECONDS s"
+[ -n "$commit" ] || { echo "long-$part: not recorded, because there are uncommitted changes"; exit; }
+mkdir -p .cache/passed
+echo "$commit" >"$record"
