@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from ansible.playbook.block import Block
@@ -45,11 +45,10 @@ def _printed(result: Mapping) -> list[str]:
     return []
 
 
-def text_of(result: Mapping) -> str:
-    """Return what a failed task says, as text."""
+def text_of(result: Mapping, failed: Sequence[Mapping] = ()) -> str:
+    """Return what a failed task says, as text. `failed` are the results of its failed items."""
     if "censored" in result:
         return str(result["censored"])
-    failed = [item for item in result.get("results") or [] if isinstance(item, Mapping) and item.get("failed")]
     if failed:
         texts = {text_of(item): item.get("_ansible_item_label", item.get("item")) for item in failed}
         return "\n".join(text if str(label) in text else f"{label}: {text}" for text, label in texts.items())

@@ -135,6 +135,13 @@ def test_an_error_comes_last_and_once_with_its_cause(play):
     assert "Never reached" not in said
 
 
+def test_a_loop_shows_the_error_of_each_failed_item(play):
+    task = "{ansible.builtin.command: 'ls {{ item }}', loop: [/no/first, /, /no/second]}"
+    status, said = play(f"- {{hosts: one, gather_facts: false, tasks: [{task}]}}", LC_ALL="C.UTF-8")
+    assert status == 2
+    assert re.findall(r"cannot access '(.*)': No such file", said) == ["/no/first", "/no/second"], said
+
+
 def test_with_v_it_is_ansibles_own_form(play):
     outputs = [play(PLAYS, "-v", ANSIBLE_STDOUT_CALLBACK=name)[1] for name in ("aurora.cluster.brief", "default")]
     told = [

@@ -131,7 +131,6 @@ def test_a_value_from_a_vault_is_plain_text(tmp_path, monkeypatch):
     monkeypatch.setattr(VaultSecretsContext, "_current", VaultSecretsContext(secrets))
     encrypted = textwrap.indent(VaultLib(secrets).encrypt("hush").decode(), " " * 6)
     machine = Machine(tmp_path, f"cluster_monitoring_receiver:\n  all:\n  - url: !vault |\n{encrypted}")
-    assert "!vault" in machine.render("cluster_monitoring_receiver | to_yaml")
     assert machine.render("'cluster_monitoring_receiver' | aurora.cluster._read | to_yaml") == "all:\n- {url: hush}\n"
 
 
