@@ -2,3 +2,8 @@
 bugfixes:
   - aurora_scheduler - a stopped scheduler is ``inactive``, not ``failed``, so systemd no longer reports its machine as ``degraded``. A removed daemon leaves no
     failed unit behind.
+  - aurora_scheduler - the download of a release no longer sends a login from ``~/.netrc`` to GitHub, or to a server that a mirror redirects to. Downloads on
+    machines do not forward it after a redirect either.
+  - aurora_scheduler - the checksum file of a release may have comments, several lines, the checksum alone, or the format of OpenSSL 3.
+minor_changes:
+  - aurora_scheduler - releases come from the repository ``aurora-scheduler/scheduler``, or from its former name if it has no such file.

@@ -14,7 +14,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._text_file import M
 MANIFEST = "SHA256SUMS"
 # A line of it, in the usual form or as BSD's tools and openssl have it.
 LISTED = re.compile(
-    r"\\?(?P<sum>[0-9A-Fa-f]{64})[ \t][ *]?(?P<name>.+)|SHA256 ?\((?P<tagged>.+)\)\s*=\s*(?P<tag>[0-9A-Fa-f]{64})"
+    r"\\?(?P<sum>[0-9A-Fa-f]{64})[ \t][ *]?(?P<name>.+)|SHA(?:2-)?256 ?\((?P<tagged>.+)\)\s*=\s*(?P<tag>[0-9A-Fa-f]{64})"
 )
 
 

@@ -19,7 +19,10 @@ options:
     type: str
     required: true
   url:
-    description: The base URL of the releases. The package is at C(RELEASE/aurora-scheduler_RELEASE_amd64.deb) below it.
+    description:
+      - The base URL of the releases. The package is at C(RELEASE/aurora-scheduler_RELEASE_amd64.deb) below it.
+      - If the repository C(aurora-scheduler/scheduler) has no such file, the module tries its former name, C(aurora-scheduler/aurora).
+      - A login in the URL or in C(~/.netrc) is not sent to other servers that the URL redirects to.
     type: str
     required: true
   directory:
@@ -41,7 +44,7 @@ EXAMPLES = r"""
 - name: Cache the Aurora scheduler package
   aurora.cluster.scheduler_release:
     release: 0.25.0
-    url: https://github.com/aurora-scheduler/aurora/releases/download
+    url: https://github.com/aurora-scheduler/scheduler/releases/download
     directory: /srv/cluster/packages/releases
 """
 

@@ -7,17 +7,19 @@ from __future__ import annotations
 import contextlib
 import fcntl
 import http.client
+import netrc
 import os
+import re
 import urllib.error
 import urllib.parse
 import urllib.request
 from collections.abc import Iterator
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from ansible.module_utils import urls
 from ansible_collections.aurora.cluster.plugins.module_utils import _debs, _text_file
-from ansible_collections.aurora.cluster.plugins.module_utils._logins import remove_login
+from ansible_collections.aurora.cluster.plugins.module_utils._logins import remove_login, remove_logins
 from ansible_collections.aurora.cluster.plugins.plugin_utils._deb_control import (
     HEADER,
     MAGIC,
@@ -29,10 +31,18 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._deb_control import
 PACKAGE = "aurora-scheduler"
 CHUNK = 1 << 20
 TIMEOUT = 30  # seconds without a byte
+REDIRECTS = 10
+# The makers renamed their repository. Older releases may be only under its former name.
+PRESENT, FORMER = "/aurora-scheduler/scheduler/releases/", "/aurora-scheduler/aurora/releases/"
+PUBLIC = "github.com"  # its releases need no login, and a user's login for it is meant for other things
 
 
 class Unusable(Exception):
     """There is no such package to be had; the message says why."""
+
+
+class Missing(Unusable):
+    """The server has no such file."""
 
 
 class Kept(NamedTuple):
@@ -50,18 +60,50 @@ def _proxy(url: str) -> str:
     return f" (through the proxy {remove_login(found)})"
 
 
+def _open(url: str) -> Any:
+    """Return the response from an address. A login, from the address or from ~/.netrc, goes only to the server that the address names."""
+    first, url = urllib.parse.urlsplit(url), remove_login(url)
+    for _ in range(REDIRECTS):
+        now = urllib.parse.urlsplit(url)
+        trusted = now.hostname == first.hostname and (
+            (now.scheme, now.port) == (first.scheme, first.port) or (now.scheme, now.port) == ("https", None)
+        )
+        try:
+            return urls.open_url(
+                url,
+                timeout=TIMEOUT,
+                decompress=False,
+                http_agent="aurora.cluster",
+                follow_redirects="none",
+                url_username=urllib.parse.unquote(first.username or "") if trusted else None,
+                url_password=urllib.parse.unquote(first.password or "") if trusted else None,
+                use_netrc=trusted and now.hostname != PUBLIC,
+            )
+        except urllib.error.HTTPError as error:
+            if error.code not in (301, 302, 303, 307, 308) or not error.headers.get("Location"):
+                raise
+            error.close()
+            url = urllib.parse.urljoin(url, error.headers["Location"].replace(" ", "%20"))
+        if urllib.parse.urlsplit(url).scheme not in ("http", "https"):
+            raise Unusable("the server redirected to an address that is not HTTP or HTTPS")
+    raise Unusable(f"the server redirected {REDIRECTS} times without sending the file")
+
+
 def _chunks(url: str) -> Iterator[bytes]:
     """Yield what an address answers with."""
     try:
-        with urls.open_url(url, timeout=TIMEOUT, decompress=False, http_agent="aurora.cluster") as answer:
+        with _open(url) as answer:
             length, got = answer.headers.get("Content-Length"), 0
             while chunk := answer.read(CHUNK):
                 got += len(chunk)
                 yield chunk
     except urllib.error.HTTPError as error:
-        raise Unusable(f"the server returned HTTP {error.code} {error.reason}{_proxy(url)}") from None
+        kind = Missing if error.code == 404 else Unusable
+        raise kind(f"the server returned HTTP {error.code} {error.reason}{_proxy(url)}") from None
+    except netrc.NetrcParseError as error:  # its message may quote a password
+        raise Unusable(f"cannot read line {error.lineno} of {error.filename}: fix that file") from None
     except (OSError, ValueError, http.client.HTTPException, urls.ConnectionError) as error:
-        raise Unusable(f"{getattr(error, 'reason', None) or error}{_proxy(url)}") from None
+        raise Unusable(remove_logins(f"{getattr(error, 'reason', None) or error}{_proxy(url)}")) from None
     if length and got < int(length):
         raise Unusable(f"the download stopped after {got} of {length} bytes{_proxy(url)}")
 
@@ -92,6 +134,18 @@ def check(path: Path, release: str) -> None:
         raise Unusable(f"the file contains package {package.name} {package.version}, expected {PACKAGE} {release}")
 
 
+def _read_sums(text: str) -> list[tuple[str, str]]:
+    """Return file name and SHA-256 of each line of a checksum file. The name is "" if the line has only a checksum."""
+    sums = []
+    for line in map(str.strip, text.split("\n")):
+        if re.fullmatch(r"[0-9A-Fa-f]{64}", line):
+            sums.append(("", line.lower()))
+        elif match := _debs.LISTED.fullmatch(line):
+            name = re.split(r"[/\\]", match["name"] or match["tagged"])[-1]
+            sums.append((name, (match["sum"] or match["tag"]).lower()))
+    return sums
+
+
 class Release:
     """One release: where it is published, and where the controller keeps it."""
 
@@ -114,7 +168,7 @@ class Release:
         """Return the package without writing anything: where it is not there yet, only the beginning of what would be downloaded is read."""
         if self.path.exists():
             return Kept(str(self.path), self._accept(self.path, note=False), False)
-        if not next(_chunks(self.url), b"").startswith(MAGIC):
+        if not next(self._fetch(), b"").startswith(MAGIC):
             raise Unusable("the server's response is not a Debian package")
         return Kept(str(self.path), "", True)
 
@@ -128,11 +182,23 @@ class Release:
         finally:
             os.close(directory)
 
+    def _fetch(self) -> Iterator[bytes]:
+        try:
+            yield from _chunks(self.url)
+        except Missing as missing:
+            if PRESENT not in self.url:
+                raise
+            former = self.url.replace(PRESENT, FORMER)
+            try:
+                yield from _chunks(former)
+            except Unusable as error:
+                raise Unusable(f"{missing}. {remove_login(former)}: {error}") from None
+
     def _download(self) -> None:
         part = self.path.with_name(f".{self.path.name}.part")
         try:
             with part.open("wb") as stream:
-                for chunk in _chunks(self.url):
+                for chunk in self._fetch():
                     stream.write(chunk)
             self._accept(part)
             part.replace(self.path)
@@ -154,7 +220,17 @@ class Release:
     def _noted(self) -> str:
         if not self.note.exists():
             return ""
-        match = _debs.LISTED.fullmatch(_text_file.decode(self.note.read_bytes()).strip())
-        if not match:
+        try:
+            text = _text_file.decode(self.note.read_bytes(), "latin-1")  # a comment may be in any encoding
+        except ValueError as error:
+            raise Unusable(f"{self.note}: {error}") from None
+        sums = _read_sums(text)
+        # A file with one checksum may have any name in it, because the file's own name says what it is for.
+        found = {checksum for name, checksum in sums if name in (self.path.name, "") or len(sums) == 1}
+        if len(found) == 1:
+            return found.pop()
+        if not sums:
             raise Unusable(f"{self.note} is not in sha256sum format: fix or delete the file")
-        return (match["sum"] or match["tag"]).lower()
+        raise Unusable(
+            f"{self.note} has {'different checksums' if found else 'no checksum'} for {self.path.name}: fix or delete the file"
+        )

@@ -13,6 +13,7 @@
     url_password: "{{ _common_fetched | urlsplit('password') | default('', true) | urldecode }}"
     dest: "{{ _common_download_directory }}/{{ _common_fetched | basename }}"
     checksum: "{{ _common_checksum }}"
+    unredirected_headers: [Authorization]
     mode: "0644"
   when: "'://' in _common_fetched"
 

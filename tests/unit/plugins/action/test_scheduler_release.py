@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.action.scheduler_release import obstacle
+from ansible_collections.aurora.cluster.plugins.plugin_utils import _releases
 from ansible_collections.aurora.cluster.plugins.plugin_utils._releases import Release, Unusable
 from deb_files import make_deb
 
@@ -22,12 +23,16 @@ class Server:
     def __init__(self) -> None:
         self.answers: dict[str, tuple[int, dict[str, str], bytes]] = {}
         self.asked: list[str] = []
+        self.logins: list[str | None] = []
         server = self
 
         class Handler(http.server.BaseHTTPRequestHandler):
             def do_GET(self) -> None:
                 server.asked.append(self.path)
+                server.logins.append(self.headers["Authorization"])
                 status, headers, body = server.answers.get(self.path, (404, {}, b"no"))
+                if "WWW-Authenticate" in headers and not self.headers["Authorization"]:
+                    status = 401
                 self.send_response(status)
                 for name, value in {"Content-Length": str(len(body)), **headers}.items():
                     self.send_header(name, value)
@@ -138,18 +143,98 @@ def test_another_file_than_the_noted_one_is_refused(server, package, tmp_path, t
     assert release.path.exists() is there
 
 
-@pytest.mark.parametrize("note", ["\ufeff{} *{}\r\n", "SHA256 ({1}) = {0}\n", "{}  {}"])
-def test_a_checksum_from_elsewhere_may_be_there_first(server, package, tmp_path, note):
+@pytest.mark.parametrize(
+    ("note", "encoding"),
+    [
+        ("{}  {}\n", "utf-8"),  # as 0.4.0 stored it
+        ("\ufeff{} *{}\r\n", "utf-8"),
+        ("SHA256 ({1}) = {0}\n", "utf-16"),
+        ("SHA2-256({1})= {0}\n", "utf-8"),
+        ("{}\n", "utf-8"),
+        ("{}  download.deb", "utf-8"),
+        ("# gepr\u00fcft\n\n{}  {}\n", "latin-1"),
+        ("0" * 64 + "  other.deb\n{}  ./releases/{}\n", "utf-8"),
+    ],
+)
+def test_a_checksum_from_elsewhere_may_be_there_first(server, package, tmp_path, note, encoding):
     server.publish(package)
-    (tmp_path / f"{NAME}.sha256").write_text(note.format(hashlib.sha256(package).hexdigest().upper(), NAME))
-    assert Release("0.25.0", server.address, str(tmp_path)).keep().new
+    release = Release("0.25.0", server.address, str(tmp_path))
+    release.note.write_bytes(note.format("A" * 64, NAME).encode(encoding))
+    with pytest.raises(Unusable, match=f"checksum mismatch.*expected {'a' * 64}"):
+        release.keep()
+    release.note.write_bytes(note.format(hashlib.sha256(package).hexdigest().upper(), NAME).encode(encoding))
+    assert release.keep().new
 
 
-def test_a_proxy_is_named_without_its_password(monkeypatch, tmp_path):
-    monkeypatch.setenv("http_proxy", "http://ann:secret@127.0.0.1:9")
+@pytest.mark.parametrize(
+    ("note", "reason"),
+    [
+        ("", "is not in sha256sum format"),
+        (f"# {'a' * 64}  {NAME}", "is not in sha256sum format"),
+        (f"{'a' * 64}  {NAME}\n{'b' * 64}  {NAME}", "has different checksums for"),
+        (f"{'a' * 64}  one.deb\n{'b' * 64}  two.deb", "has no checksum for"),
+        ("a\0b\0", "contains NUL bytes"),
+    ],
+)
+def test_a_checksum_file_that_decides_nothing_is_named(tmp_path, note, reason):
+    make_deb(tmp_path / NAME, "aurora-scheduler", "0.25.0")
+    (tmp_path / f"{NAME}.sha256").write_text(note)
+    with pytest.raises(Unusable, match=f"{NAME}.sha256.* {reason}"):
+        Release("0.25.0", "http://127.0.0.1:9", str(tmp_path)).keep()
+
+
+@pytest.mark.parametrize("written", ["", "ann:p@ss@"])
+def test_a_login_goes_only_to_the_server_that_was_named(server, package, tmp_path, monkeypatch, written):
+    (tmp_path / "netrc").write_text("default login ann password p@ss\n")
+    monkeypatch.setenv("NETRC", str(tmp_path / "netrc"))
+    other, challenge = Server(), {"WWW-Authenticate": 'Basic realm="releases"'}
+    other.answers["/signed"] = 200, {}, package
+    server.publish(b"", 302, Location="/moved", **challenge)
+    server.answers["/moved"] = 307, {"Location": f"{other.address}/signed", **challenge}, b""
+    try:
+        assert Release("0.25.0", server.address.replace("//", f"//{written}"), str(tmp_path)).keep().new
+    finally:
+        other.server.shutdown()
+    assert (server.logins.count("Basic YW5uOnBAc3M="), other.logins) == (2, [None])
+
+
+def test_the_public_server_gets_no_login(server, package, tmp_path, monkeypatch):
+    (tmp_path / "netrc").write_text("machine 127.0.0.1 login ann password secret\n")
+    monkeypatch.setenv("NETRC", str(tmp_path / "netrc"))
+    monkeypatch.setattr(_releases, "PUBLIC", "127.0.0.1")
+    server.publish(package)
+    Release("0.25.0", server.address, str(tmp_path)).keep()
+    assert server.logins == [None]
+
+
+@pytest.mark.parametrize(
+    ("to", "reason"), [(f"/0.25.0/{NAME}", "redirected 10 times"), ("ftp://127.0.0.1:9/", "not HTTP")]
+)
+def test_a_redirect_that_leads_nowhere(server, tmp_path, to, reason):
+    server.publish(b"", 302, Location=to)
+    with pytest.raises(Unusable, match=reason):
+        Release("0.25.0", server.address, str(tmp_path)).keep()
+
+
+def test_the_former_repository_is_asked_only_if_the_present_one_has_no_such_file(server, package, tmp_path):
+    present, former = (f"/aurora-scheduler/{name}/releases/download/0.25.0/{NAME}" for name in ("scheduler", "aurora"))
+    release = Release("0.25.0", f"{server.address}/aurora-scheduler/scheduler/releases/download", str(tmp_path))
+    with pytest.raises(Unusable, match=f"HTTP 404 .*{former}: the server returned HTTP 404"):
+        release.keep()
+    server.answers.update({present: (503, {}, b""), former: (200, {}, package)})
+    with pytest.raises(Unusable, match="HTTP 503"):
+        release.keep()
+    del server.answers[present]
+    assert release.look().new
+    assert release.keep().new
+
+
+@pytest.mark.parametrize("scheme", ["http://", ""])
+def test_a_proxy_is_named_without_its_password(monkeypatch, tmp_path, scheme):
+    monkeypatch.setenv("http_proxy", f"{scheme}ann:secret@127.0.0.1:9")
     monkeypatch.delenv("no_proxy", raising=False)
     release = Release("0.25.0", "http://bob:hidden@releases.test", str(tmp_path))
-    with pytest.raises(Unusable, match=r"Connection refused \(through the proxy http://127\.0\.0\.1:9\)") as told:
+    with pytest.raises(Unusable, match=rf"Connection refused \(through the proxy {scheme}127\.0\.0\.1:9\)") as told:
         release.keep()
     said = obstacle(release, str(told.value))
     assert "http://releases.test/0.25.0/" in said
