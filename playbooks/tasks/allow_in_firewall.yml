@@ -1,26 +1,21 @@
 ---
 # Adds the addresses of `newcomers` to the rules that a machine has. The next run that configures its firewall writes them in their usual order.
 - name: Allow the new machines through the firewall
-  ansible.builtin.command:
-    argv: "{{ ['sh', '-euc', __script, 'sh'] + __addresses }}"
+  ansible.builtin.lineinfile:
+    path: /etc/aurora-cluster/firewall.nft
+    line: "    {{ 'ip6' if ':' in item else 'ip' }} saddr {{ item }} accept"
+    insertafter: ^ *iif lo accept$
+    validate: /usr/sbin/nft --check --file %s
   vars:
-    __addresses: "{{ (newcomers | map('extract', hostvars) | map(attribute='cluster_address', default=[]) | list
-      + newcomers | map('extract', hostvars) | map(attribute='ansible_host', default=[]) | list) | flatten | unique }}"
-    __script: |
-      rules=/etc/aurora-cluster/firewall.nft
-      [ -e "$rules" ] || exit 0
-      for address; do
-        family=ip
-        case $address in
-          *:*) family=ip6 ;;
-          *[!0-9.]*) continue ;; # a name
-        esac
-        rule="$family saddr $address accept"
-        if ! grep -qF "$rule" "$rules"; then
-          nft insert rule inet aurora_cluster input "$rule"
-          sed -i "s/^ *iif lo accept$/&\\n    $rule/" "$rules"
-          echo "$rule"
-        fi
-      done
-  register: __let_in
-  changed_when: __let_in.stdout | default('') | length > 0
+    __newcomers: "{{ newcomers | map('extract', hostvars) }}"
+  loop: "{{ (__newcomers | map(attribute='cluster_address', default=[]) | list + __newcomers | map(attribute='ansible_host', default=[]) | list)
+    | flatten | select('match', '([0-9]+[.]){3}[0-9]+$|[0-9a-fA-F]*:[0-9a-fA-F:.]*$') | unique }}"
+  register: __allowed
+  failed_when: __allowed is failed and __allowed.rc | default(0) != 257 # 257: the machine has no rules yet
+
+# Also without a change, because an interrupted run may have written the line. Rules that somebody has stopped stay stopped.
+- name: Load the firewall's rules
+  ansible.builtin.command: # noqa: command-instead-of-module (the module would start a stopped unit)
+    argv: [systemctl, try-reload-or-restart, aurora-cluster-firewall.service]
+  changed_when: false
+  when: __allowed.results | default([]) | rejectattr('rc', 'defined') | list | length > 0

@@ -141,7 +141,7 @@ VERBS = {
     "is-active": is_active,
     "is-enabled": is_enabled,
 }
-QUIET = ("daemon-reload", "reset-failed", "list-unit-files", "list-units")
+QUIET = ("daemon-reload", "try-reload-or-restart", "reset-failed", "list-unit-files", "list-units")
 
 
 def control(_name: str, *words: str) -> int:
