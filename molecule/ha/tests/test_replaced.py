@@ -25,10 +25,27 @@ def lose(name: str) -> None:
     shutil.rmtree(directory)
 
 
+def wait_until_not_counted(lost: str) -> None:
+    """The masters count a dead master until its ZooKeeper session expires. Until then, site refuses a new master and says to wait."""
+    deadline = time.monotonic() + 300
+    for name in {*NAMES} - {lost}:
+        while count_masters(name) != 2:
+            assert time.monotonic() < deadline, f"{name} still counts {lost}"
+            time.sleep(1)
+
+
+def count_masters(name: str) -> float | None:
+    try:
+        return THREE.get(name, 5050, "/metrics/snapshot").get("registrar/log/ensemble_size")
+    except OSError:  # a master restarts when it loses ZooKeeper
+        return None
+
+
 def test_a_new_machine_takes_the_place_of_a_dead_one_of_its_name():
     running = task()["assignedTask"]
     lost = next(name for name in NAMES if name not in ("one", running["slaveHost"]))  # task() asks on one
     lose(lost)
+    wait_until_not_counted(lost)
     # The others are to restart as well, and none of them can be taken away before the new one is there.
     changed = {"zookeeper_sync_limit": 9, "mesos_master_options": {"offer_timeout": "9mins"}}
     run = THREE.play("playbooks/provision.yml", "site.yml", variables=changed, timeout=600)

@@ -162,6 +162,8 @@ def test_nobody_joins_while_one_that_left_the_group_may_vote(component):
     looks["a"]["answer"]["replicas"] = 3
     assert rows(component, **looks)["c"] == ("refused", "")
     assert "3 members are already running, but the group lists only a, b" in reason(component, **looks)
+    assert "wait a minute, and run this again" in reason(component, **looks)
+    assert "wait a minute" not in found["c"]["reason"]
 
 
 def test_a_member_that_left_is_named():
