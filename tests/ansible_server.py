@@ -74,11 +74,13 @@ def become(connection: socket.socket) -> list[str]:
     os.environ.setdefault("ANSIBLE_SSH_ARGS", "-o ControlMaster=auto -o ControlPersist=60s")
     if wanted.get("umask", -1) >= 0:
         os.umask(wanted["umask"])
-    if wanted.get("etc_hosts"):
+    mounts = [["--bind", wanted["etc_hosts"], "/etc/hosts"]] if wanted.get("etc_hosts") else []
+    mounts += [["--types", "tmpfs", "tmpfs", "/run"]] if wanted.get("own_run") else []
+    if mounts:
         if ctypes.CDLL(None, use_errno=True).unshare(CLONE_NEWNS):
             raise OSError(ctypes.get_errno(), "cannot create a mount namespace")
-        subprocess.run(["mount", "--make-rprivate", "/"], check=True)
-        subprocess.run(["mount", "--bind", wanted["etc_hosts"], "/etc/hosts"], check=True)
+        for mount in (["--make-rprivate", "/"], *mounts):
+            subprocess.run(["mount", *mount], check=True)
     return wanted["command"]
 
 

@@ -52,11 +52,13 @@ def run_ansible(
     umask: int = -1,
     etc_hosts: Path | None = None,
     timeout: int = 0,
+    own_run: bool = False,
 ) -> subprocess.CompletedProcess:
     """Run `ansible`, `ansible-inventory` or `ansible-playbook`, and return its exit status and its output as text.
 
     etc_hosts: a file that the run sees as /etc/hosts.
     timeout: seconds after which the run is killed, or 0 for no limit.
+    own_run: whether the run gets an empty /run, so that it does not take this computer's cluster lock.
     """
     sys.audit("subprocess.Popen", str(command[0]), command, cwd, env)  # as a start without the server does
     words = [str(word) for word in command]
@@ -71,6 +73,7 @@ def run_ansible(
             umask=umask,
             etc_hosts=str(etc_hosts or ""),
             timeout=timeout,
+            own_run=own_run,
         )
         stdout.seek(0)
         stderr.seek(0)

@@ -45,6 +45,15 @@ PROGRAMS = ("ansible", "ansible-inventory", "ansible-playbook")
 sys.addaudithook(only_where_marked)
 
 
+@pytest.fixture(autouse=True, scope="module")
+def forbid_the_real_lock():
+    """Two checkouts that test at the same time would refuse each other's runs."""
+    lock = "/run/aurora-cluster/lock"
+    before = os.path.exists(lock) and os.path.getmtime(lock)
+    yield
+    assert (os.path.exists(lock) and os.path.getmtime(lock)) == before, f"{lock} was taken: give run_ansible own_run"
+
+
 @pytest.fixture
 def preflight(tmp_path):
     """Run playbooks/preflight.yml in Ansible, on the sound inventory after a change."""

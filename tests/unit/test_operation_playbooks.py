@@ -33,6 +33,7 @@ def play(
         ["ansible-playbook", "-i", "inventory.yml", ROOT / "playbooks" / f"{playbook}.yml", *arguments],
         cwd=directory,
         env={**os.environ, "ANSIBLE_NOCOLOR": "1", "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg")},
+        own_run=True,
     )
 
 
@@ -149,6 +150,7 @@ def test_nothing_is_done_to_nobody(tmp_path, name):
         ["ansible-playbook", "-i", "localhost,", ROOT / f"playbooks/{name}.yml"],
         cwd=tmp_path,
         env={**os.environ, "ANSIBLE_NOCOLOR": "1", "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg")},
+        own_run=True,
     )
     said = " ".join(result.stdout.split())
     assert (result.returncode, "The aurora_cluster group has no hosts." in said) == (2, True), said
