@@ -48,4 +48,9 @@ jobs:
       - *git
       - *checkout
       - *owner
-      - run: make long-${{ matrix.part }} AURORA=0.25.0
+      - name: Download the upstream scheduler's archive, which the repository's variable AURORA_ARCHIVE_URL names
+        if: matrix.part == 'aurora'
+        env:
+          URL: ${{ vars.AURORA_ARCHIVE_URL }}
+        run: /usr/lib/apt/apt-helper download-file "${URL:?set the variable AURORA_ARCHIVE_URL}" /tmp/aurora-scheduler.tar
+      - run: make long-${{ matrix.part }} AURORA=/tmp/aurora-scheduler.tar
