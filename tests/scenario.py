@@ -85,7 +85,7 @@ class Scenario:
 
     def get(self, name: str, port: int, path: str):
         """The JSON a machine answers with."""
-        with urllib.request.urlopen(f"http://{self.addresses[name]}:{port}{path}", timeout=10) as answer:
+        with urllib.request.urlopen(f"http://{self.addresses[name]}:{port}{path}", timeout=60) as answer:
             return json.load(answer)
 
     def command(self, arguments: tuple[str | Path, ...], variables: dict | None) -> list[str | Path]:
@@ -126,7 +126,7 @@ class Scenario:
         *arguments: str | Path,
         cwd: Path = ROOT,
         variables: dict | None = None,
-        timeout: int = 300,
+        timeout: int = 900,
         **environment: str,
     ) -> Run:
         """Run ansible-playbook to its end. Only a run with other settings than the checkout's pays for a fresh start of Ansible."""

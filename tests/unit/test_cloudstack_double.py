@@ -27,7 +27,7 @@ def ask(double, method, command, user=("alice-key", "alice-secret"), **params):
     address = double.endpoint if method == "POST" else f"{double.endpoint}?{query}"
     request = urllib.request.Request(address, data=query.encode() if method == "POST" else None, method=method)
     try:
-        with urllib.request.urlopen(request, timeout=10) as answer:
+        with urllib.request.urlopen(request, timeout=60) as answer:
             return answer.status
     except urllib.error.HTTPError as error:
         return error.code

@@ -40,7 +40,7 @@ def ask(double, method, path, body=b"", who=("alice-key", "alice-secret"), lives
         f"{double.server.url}{full}", data=body or None, method=method, headers={"Authorization": header}
     )
     try:
-        with urllib.request.urlopen(request, timeout=10) as answer:
+        with urllib.request.urlopen(request, timeout=60) as answer:
             return answer.status, json.load(answer)
     except urllib.error.HTTPError as error:
         return error.code, json.load(error)

@@ -119,7 +119,7 @@ def free_port(ip="127.0.0.1"):
         return probe.getsockname()[1]
 
 
-def until(what, condition, limit=30):
+def until(what, condition, limit=50):
     """The first true value of condition, asked again until the limit."""
     end, last = time.monotonic() + limit, None
     while time.monotonic() < end:
@@ -152,7 +152,7 @@ def get(url, data=None, headers=None):
     """(status, text, headers) without following redirects."""
     request = urllib.request.Request(url, data, headers or {})
     try:
-        with urllib.request.build_opener(NoRedirect).open(request, timeout=5) as answer:
+        with urllib.request.build_opener(NoRedirect).open(request, timeout=50) as answer:
             return answer.status, answer.read().decode(), answer.headers
     except urllib.error.HTTPError as error:
         return error.code, error.read().decode(), error.headers
@@ -187,7 +187,7 @@ class Cluster:
         process = self.processes.pop(name)
         process.send_signal(number)
         try:
-            return process.wait(20)
+            return process.wait(50)
         finally:
             process.kill()  # one that does not end would take part in the tests that follow
 

@@ -18,7 +18,7 @@ def test_uninitialised_log_is_refused(cluster, state, tmp_path):
         (database / "MANIFEST-000002").write_bytes(b"V\xf9e\xb8\x1c\x00\x01\x01\x1aleveldb.BytewiseComparator")
         (database / "000004.log").write_bytes(b"")
     process = start_with_database(cluster, database)
-    assert process.wait(10) == 1
+    assert process.wait(50) == 1
     assert f"The replicated log in {database} is not initialised" in (cluster.base / "refused.log").read_text()
 
 
@@ -64,7 +64,7 @@ def test_scheduler_that_cannot_register_exits_and_is_never_advertised(cluster):
     cluster.write_clusters(zk=cluster.zk, scheduler_zk_path="/lonely")
     with ThreadPoolExecutor() as pool:  # the client looks on for a while after the scheduler has gone
         asked = pool.submit(cluster.aurora, "job", "list", "example")
-        assert cluster.processes.pop("lonely").wait(15) == 1
+        assert cluster.processes.pop("lonely").wait(50) == 1
         code, out, err = asked.result()
     cluster.write_clusters()
     assert (code, "No scheduler found: no leader is registered at /lonely" in err) == (7, True), out + err

@@ -38,7 +38,7 @@ def test_answer_has_the_form_that_is_asked_for(server, kind, accept):
 
 
 def raw(address, body, headers):
-    connection = http.client.HTTPConnection(*address, timeout=5)
+    connection = http.client.HTTPConnection(*address, timeout=50)
     connection.request("POST", "/api", body, headers)
     answer = connection.getresponse()
     return answer.status, answer.read(), answer.headers

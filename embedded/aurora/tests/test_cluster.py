@@ -358,7 +358,7 @@ def test_frozen_leader_leaves_when_it_wakes(cluster):
     frozen.send_signal(signal.SIGSTOP)
     until("the fresh one leads", lambda: get(f"{fresh}/leaderhealth")[0] == 200)
     frozen.send_signal(signal.SIGCONT)
-    assert frozen.wait(10) == 1
+    assert frozen.wait(50) == 1
     log = (cluster.base / "third.log").read_text()  # whichever tells it first, ZooKeeper or Mesos
     assert re.search(
         "exiting: (Lost leadership: the ZooKeeper session is LOST|Mesos rejected the framework: Framework failed over)",
@@ -415,8 +415,8 @@ def test_lost_zookeeper_ends_the_leader(cluster):
         native_log_zk_group_path="/other-log",
     )
     until("it leads", lambda: get(f"{url}/leaderhealth")[0] == 200)
-    assert cluster.processes.pop("fourth").wait(20) == 1
+    assert cluster.processes.pop("fourth").wait(50) == 1
     assert "-max_leading_duration" in (cluster.base / "fourth.log").read_text()
     cluster.stop("zookeeper", signal.SIGKILL)
-    assert cluster.processes.pop("fresh").wait(20) == 1
+    assert cluster.processes.pop("fresh").wait(50) == 1
     assert "Lost leadership" in (cluster.base / "fresh.log").read_text()

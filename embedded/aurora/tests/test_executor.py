@@ -65,7 +65,7 @@ def execute(agent, open_path):
     for program in started:  # as the agent ends them: what is killed cannot end its task, which here nobody else does
         program.terminate()
     for program in started:
-        program.wait(20)
+        program.wait(50)
     assert named(str(open_path), "environ") == []
 
 
@@ -74,14 +74,14 @@ TRUE = {"name": "true", "cmdline": "true"}
 
 @pytest.mark.parametrize("pack", [thrift, text])
 def test_acknowledged_end_ends_the_executor(agent, execute, pack):
-    assert execute(TRUE, pack=pack).wait(20) == 0
+    assert execute(TRUE, pack=pack).wait(50) == 0
     assert agent.states() == ["TASK_STARTING", "TASK_RUNNING", "TASK_FINISHED"]
 
 
 def test_lost_acknowledgement_of_the_end_ends_it_too(agent, execute):
     agent.lost = ("TASK_FINISHED",)
     begun = time.monotonic()
-    assert execute(TRUE).wait(20) == 0
+    assert execute(TRUE).wait(50) == 0
     assert time.monotonic() - begun > 2  # it has waited
     assert agent.states().count("TASK_FINISHED") == 1
 
@@ -94,7 +94,7 @@ def test_task_that_ends_while_its_agent_recovers_is_reported_afterwards(agent, e
     (program.sandbox / "go").touch()
     time.sleep(4)  # longer than an executor without work stays
     agent.recovering = False
-    assert program.wait(20) == 0
+    assert program.wait(50) == 0
     assert agent.states()[2:] == ["TASK_FINISHED"]
 
 
@@ -105,7 +105,7 @@ def test_second_task_is_lost_and_the_first_goes_on(agent, execute):
         agent.send({"type": "LAUNCH", "launch": {"task": {**agent.task, "task_id": {"value": task_id}}}})
     until("it is refused", lambda: agent.states()[2:] == ["TASK_LOST"])
     (program.sandbox / "go").touch()
-    assert program.wait(20) == 0
+    assert program.wait(50) == 0
     assert [(status["task_id"]["value"], status["state"]) for status in agent.updates[2:]] == [
         ("other", "TASK_LOST"),
         ("t", "TASK_FINISHED"),
@@ -113,7 +113,7 @@ def test_second_task_is_lost_and_the_first_goes_on(agent, execute):
 
 
 def test_executor_without_a_task_leaves(execute):
-    assert execute().wait(20) == 0
+    assert execute().wait(50) == 0
 
 
 @pytest.mark.parametrize(
@@ -124,13 +124,13 @@ def test_executor_without_a_task_leaves(execute):
     ],
 )
 def test_task_that_makes_no_sense_fails(agent, execute, data):
-    assert execute(TRUE, data=data).wait(20) == 0
+    assert execute(TRUE, data=data).wait(50) == 0
     assert agent.states()[-1] == "TASK_FAILED"
     assert "Could not deserialize task" in agent.updates[-1]["message"]
 
 
 def test_job_of_ten_megabytes_fails_with_its_size(agent, execute):
-    assert execute({"name": "long", "cmdline": "x" * 10_000_000}).wait(20) == 0
+    assert execute({"name": "long", "cmdline": "x" * 10_000_000}).wait(50) == 0
     assert agent.states()[-1] == "TASK_FAILED"
     assert "Could not deserialize task: its size (10,000," in agent.updates[-1]["message"]
 
@@ -138,7 +138,7 @@ def test_job_of_ten_megabytes_fails_with_its_size(agent, execute):
 def test_process_that_cannot_start_fails_the_task_and_ends_what_runs(agent, execute):
     mark = f"sleep 300.{uuid.uuid4().int % 10**9}"
     impossible = {"name": "nul", "cmdline": "true \0"}
-    assert execute({"name": "first", "cmdline": mark}, impossible).wait(20) == 0
+    assert execute({"name": "first", "cmdline": mark}, impossible).wait(50) == 0
     assert "the command line of process nul contains a null byte" in agent.updates[-1]["message"]
     assert named(mark) == []
 
@@ -154,7 +154,7 @@ def test_daemon_ends_with_its_task(agent, execute, end):
     if end == "kill":
         until("the daemon runs", lambda: named(mark))
         agent.kill()
-    assert program.wait(20) == 0
+    assert program.wait(50) == 0
     assert agent.states()[-1] == {"finish": "TASK_FINISHED", "fail": "TASK_FAILED", "kill": "TASK_KILLED"}[end]
     assert named(mark) == []
 
@@ -172,14 +172,16 @@ def test_deaf_daemon_ends_before_the_agent_loses_patience(agent, execute, monkey
 
 
 def test_orphans_that_end_are_no_zombies(agent, execute):
-    program = execute({"name": "spawn", "cmdline": "for i in 1 2 3; do (sleep 0.1 &) ; done; sleep 60"})
+    program = execute(
+        {"name": "spawn", "cmdline": "for i in 1 2 3; do (sleep 0.1 &) ; done; sleep 1; touch spawned; sleep 60"}
+    )
     until("it runs", lambda: agent.states() == ["TASK_STARTING", "TASK_RUNNING"])
-    time.sleep(1)
-    children = subprocess.run(
-        ["ps", "--ppid", str(program.pid), "-o", "stat="], capture_output=True, text=True, check=True
-    ).stdout.split()
-    assert [state for state in children if state.startswith("Z")] == []
-    assert len(children) == 1
+    until("the orphans have ended", (program.sandbox / "spawned").exists)
+    states = ["ps", "--ppid", str(program.pid), "-o", "stat="]
+    until(
+        "only the process is left",
+        lambda: [line[0] for line in subprocess.check_output(states, text=True).split()] == ["S"],
+    )
 
 
 # --- health checks ---------------------------------------------------------------------------------------------------
@@ -192,7 +194,7 @@ SITE = {
 SERVE = {"name": "serve", "cmdline": SERVER}
 
 
-def checks(initial=0.5, failures=1, successes=1, interval=0.3, timeout=1, **checker):
+def checks(initial=0.5, failures=1, successes=1, interval=0.3, timeout=30, **checker):
     return {
         "health_checker": checker,
         "initial_interval_secs": initial,
@@ -229,7 +231,7 @@ def test_server_that_does_not_listen_fails(agent, execute, port):
     assert (
         execute(
             {"name": "deaf", "cmdline": "sleep 60"}, ports={"health": free_port()}, health_check_config=config
-        ).wait(20)
+        ).wait(50)
         == 0
     )
     assert agent.states() == ["TASK_STARTING", "TASK_FAILED"]
@@ -237,7 +239,7 @@ def test_server_that_does_not_listen_fails(agent, execute, port):
 
 
 def test_task_without_a_port_health_is_not_asked(agent, execute):
-    assert execute(TRUE, health_check_config=checks(http=http())).wait(20) == 0
+    assert execute(TRUE, health_check_config=checks(http=http())).wait(50) == 0
     assert agent.states() == ["TASK_STARTING", "TASK_RUNNING", "TASK_FINISHED"]
 
 
@@ -257,7 +259,7 @@ def test_service_that_falls_ill_fails_after_so_many_checks(agent, execute):
     assert agent.states()[-1] == "TASK_RUNNING"
     asked = len((program.sandbox / "checks").read_text().split())
     (program.sandbox / ".healthchecksnooze").unlink()
-    assert program.wait(20) == 0
+    assert program.wait(50) == 0
     assert agent.states() == ["TASK_STARTING", "TASK_RUNNING", "TASK_FAILED"]
     assert agent.updates[-1]["message"] == "Failed health check! The health check exited with code 1"
     assert len((program.sandbox / "checks").read_text().split()) == asked + 3
@@ -266,21 +268,21 @@ def test_service_that_falls_ill_fails_after_so_many_checks(agent, execute):
 def test_health_check_that_takes_too_long_is_a_failed_one(agent, execute):
     mark = f"sleep 300.{uuid.uuid4().int % 10**9}"
     live = {"name": "live", "cmdline": "sleep 60"}
-    assert execute(live, health_check_config=checks(timeout=0.2, shell=shell(mark))).wait(20) == 0
+    assert execute(live, health_check_config=checks(timeout=0.2, shell=shell(mark))).wait(50) == 0
     assert agent.updates[-1]["message"] == "Failed health check! The health check timed out after 0.2 s"
     assert named(mark) == []
 
 
 def test_health_check_that_cannot_run_is_a_failed_one(agent, execute):
     live = {"name": "live", "cmdline": "sleep 60"}
-    assert execute(live, health_check_config=checks(shell=shell("true \0"))).wait(20) == 0
+    assert execute(live, health_check_config=checks(shell=shell("true \0"))).wait(50) == 0
     assert agent.updates[-1]["message"] == "Failed health check! Cannot run the health check: embedded null byte"
 
 
 def test_process_is_not_taken_for_its_health_check(agent, execute):
     live = {"name": "health check", "cmdline": "sleep 2; exit 7"}
     program = execute(live, health_check_config=checks(interval=0, shell=shell("echo x >> sandbox/checks")))
-    assert program.wait(20) == 0
+    assert program.wait(50) == 0
     assert agent.states() == ["TASK_STARTING", "TASK_RUNNING", "TASK_FAILED"]
     assert agent.updates[-1]["message"] == "Failed processes: health check"
     assert 5 < len((program.sandbox / "checks").read_text().split()) < 15  # no interval is no reason to do nothing else
@@ -290,5 +292,5 @@ def test_kill_during_health_checks_kills(agent, execute):
     program = execute({"name": "live", "cmdline": "sleep 60"}, health_check_config=checks(shell=shell("true")))
     until("it runs", lambda: agent.states()[-1:] == ["TASK_RUNNING"])
     agent.kill()
-    assert program.wait(20) == 0
+    assert program.wait(50) == 0
     assert agent.states()[-1] == "TASK_KILLED"

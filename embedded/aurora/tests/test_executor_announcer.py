@@ -125,7 +125,7 @@ SOON = {"health_check_config": {"initial_interval_secs": 0.3}}
 def test_zookeeper_that_nobody_reaches_is_told_in_time(announce):
     place = f"127.0.0.1:{free_port()}"
     assert (
-        announce(Register(place), **SOON).late.get(timeout=5)
+        announce(Register(place), **SOON).late.get(timeout=50)
         == f"ZooKeeper {place} could not be reached (Connection refused)."
     )
 
@@ -136,7 +136,7 @@ def test_zookeeper_that_is_silent_is_told_in_time(announce, monkeypatch):
     monkeypatch.setattr(announcer, "ANSWER", 0.3)
     with socket.create_server(("127.0.0.1", 0)) as deaf:
         place = f"127.0.0.1:{deaf.getsockname()[1]}"
-        assert announce(Register(place), **SOON).late.get(timeout=5) == f"ZooKeeper {place} did not respond."
+        assert announce(Register(place), **SOON).late.get(timeout=50) == f"ZooKeeper {place} did not respond."
 
 
 def test_zookeeper_without_room_for_more_connections_says_so(announce, aurora, installed, tmp_path):
@@ -147,7 +147,7 @@ def test_zookeeper_without_room_for_more_connections_says_so(announce, aurora, i
         # A session proves that ZooKeeper has accepted this connection, and no longer counts the one that waited for its start.
         other = aurora.zookeeper.connect(crowded.zk)
         try:
-            said = announce(Register(crowded.zk), **SOON).late.get(timeout=10)
+            said = announce(Register(crowded.zk), **SOON).late.get(timeout=50)
         finally:
             other.stop()
         assert (

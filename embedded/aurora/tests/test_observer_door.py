@@ -37,7 +37,7 @@ def observe(installed, tmp_path):
     yield run
     for program in started:
         program.terminate()
-        program.wait(10)
+        program.wait(50)
 
 
 def test_others_log_in_and_its_own_machine_need_not(observe, tmp_path):
@@ -68,12 +68,12 @@ def test_a_link_leads_to_tls(observe, tmp_path):
 
     def read(headers):
         request = urllib.request.Request(f"https://{THERE}:{port}/task/t1", headers=headers)
-        with urllib.request.urlopen(request, timeout=5, context=trusting) as answer:
+        with urllib.request.urlopen(request, timeout=50, context=trusting) as answer:
             return answer.read().decode()
 
     assert "Task t1" in read(ANN)
     with pytest.raises(urllib.error.HTTPError, match="401"):
         read({})
     with pytest.raises(urllib.error.URLError, match="certificate verify failed"):  # which stops nothing
-        urllib.request.urlopen(f"https://{THERE}:{port}/", timeout=5)
+        urllib.request.urlopen(f"https://{THERE}:{port}/", timeout=50)
     assert "Task t1" in read(ANN)

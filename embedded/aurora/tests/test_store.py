@@ -282,35 +282,37 @@ def test_garbage_where_masters_and_leaders_are_announced(zk, aurora, caplog):
 
 def test_large_job_is_written_without_the_lock(lead, monkeypatch):
     scheduler = lead()
-    commit, waited, refusals = scheduler.store.commit, [], []
+    commit, free, refusals = scheduler.store.commit, [], []
 
-    def slow(changes):
-        time.sleep(0.2)
-        return commit(changes)
-
-    monkeypatch.setattr(scheduler.store, "commit", slow)
-    creating = threading.Thread(target=scheduler.create, args=[SERVICE, 1000])
-    creating.start()
-    time.sleep(0.1)
-    while creating.is_alive():
-        begun = time.monotonic()
-        with scheduler.lock:
-            waited.append(time.monotonic() - begun)
+    def interfere():
+        free.append(scheduler.lock.acquire(timeout=30))
+        if not free[-1]:
+            return
+        scheduler.lock.release()
         for call in (lambda: scheduler.create(SERVICE, 1), lambda: scheduler.stop_tasks(KEY, None, "KILLING")):
             try:
                 call()
             except Exception as error:
                 refusals.append(str(error))
-        time.sleep(0.01)
-    assert max(waited) < 0.1
+
+    def commit_after_another_thread(changes):
+        other = threading.Thread(target=interfere)
+        other.start()
+        other.join()
+        return commit(changes)
+
+    monkeypatch.setattr(scheduler.store, "commit", commit_after_another_thread)
+    scheduler.create(SERVICE, 1000)
+    assert {*free} == {True}
     assert {*refusals} == {"Job already exists: www-data/prod/hello", "Job www-data/prod/hello is still being created"}
     assert len(scheduler.tasks("PENDING")) == 1000
 
 
 def seconds(action):
-    begun = time.monotonic()
+    """Processor time, which does not grow when the computer is busy."""
+    begun = time.process_time()
     action()
-    return time.monotonic() - begun
+    return time.process_time() - begun
 
 
 def resident():

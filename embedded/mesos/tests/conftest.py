@@ -41,7 +41,7 @@ def free_port() -> int:
         return probe.getsockname()[1]
 
 
-def wait_for(what: str, condition, limit: float = 20):
+def wait_for(what: str, condition, limit: float = 50):
     deadline = time.monotonic() + limit
     while time.monotonic() < deadline:
         with contextlib.suppress(OSError):
@@ -113,7 +113,7 @@ class Cluster:
         return [a["active"] for a in self.get("/slaves")["slaves"]] == [True] and self.from_agent("/health") == ""
 
     def get(self, path: str, address: str | None = None):
-        with urllib.request.urlopen(f"http://{address or self.master_address}{path}", timeout=5) as response:
+        with urllib.request.urlopen(f"http://{address or self.master_address}{path}", timeout=50) as response:
             text = response.read().decode()
         return json.loads(text) if text.startswith(("{", "[")) else text
 

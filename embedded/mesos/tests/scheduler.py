@@ -16,7 +16,7 @@ class Scheduler:
     def __init__(self, master: str, user: str, **info):
         self.master = master
         self.offers: list[dict] = []  # unanswered offers: the master does not offer their resources again
-        self.stream = http.client.HTTPConnection(master, timeout=20)
+        self.stream = http.client.HTTPConnection(master, timeout=50)
         info = {"user": user, "name": "test", "checkpoint": True, "failover_timeout": 30, **info}
         self.stream.request(
             "POST",
@@ -31,7 +31,7 @@ class Scheduler:
         self.framework_id = self.wait_for("SUBSCRIBED")["subscribed"]["framework_id"]
 
     def call(self, kind: str, **body) -> None:
-        connection = http.client.HTTPConnection(self.master, timeout=20)
+        connection = http.client.HTTPConnection(self.master, timeout=50)
         headers = {"Content-Type": "application/json", "Mesos-Stream-Id": self.stream_id}
         message = {"type": kind, "framework_id": self.framework_id, **body}
         connection.request("POST", "/api/v1/scheduler", json.dumps(message), headers)
@@ -51,7 +51,7 @@ class Scheduler:
             length += byte
         return json.loads(self.response.read(int(length)))
 
-    def wait_for(self, kind: str, limit: float = 20) -> dict:
+    def wait_for(self, kind: str, limit: float = 50) -> dict:
         deadline = time.monotonic() + limit
         while time.monotonic() < deadline:
             event = self.event()

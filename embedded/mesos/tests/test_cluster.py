@@ -148,7 +148,7 @@ def test_a_command_inside_a_running_task_streams_its_output(cluster):
         headers = {"Content-Type": "application/json", "Accept": "application/recordio"}
         headers["Message-Accept"] = "application/json"
         request = urllib.request.Request(f"http://{cluster.agent_address}/api/v1", json.dumps(call).encode(), headers)
-        with urllib.request.urlopen(request, timeout=20) as response:
+        with urllib.request.urlopen(request, timeout=50) as response:
             output = response.read()
         assert base64.b64encode(b"from inside\n") in output
 
@@ -181,7 +181,7 @@ def test_tls_goes_through_to_the_system_openssl(root, tmp_path):
         context = ssl.create_default_context(cafile=str(tmp_path / "cert.pem"))
 
         def version():
-            with urllib.request.urlopen(f"https://{ADDRESS}:{port}/version", timeout=5, context=context) as response:
+            with urllib.request.urlopen(f"https://{ADDRESS}:{port}/version", timeout=50, context=context) as response:
                 return json.load(response)["version"]
 
         assert wait_for("the master answers over TLS", version) == "1.11.0"

@@ -27,7 +27,7 @@ def start(root, java_classes):
 
 def end(process):
     """Exit status, and what the program said; its standard input stays open, or nothing would keep it alive."""
-    process.wait(30)
+    process.wait(50)
     return process.returncode, process.stdout.read(), process.stderr.read()
 
 

@@ -44,7 +44,7 @@ class Program:
 
     def end(self) -> tuple[int, list[str]]:
         lines = list(self)
-        status = self.process.wait(20)
+        status = self.process.wait(50)
         print(self.errors.read_text(errors="replace")[-5000:])
         return status, lines
 

@@ -65,7 +65,7 @@ def test_pages_are_served_under_the_root(cluster):
         ("/app/style.css", "text/css"),
         ("/app/cluster.js", "application/x-javascript"),
     ]:
-        with urllib.request.urlopen(f"http://{cluster.master_address}{path}", timeout=5) as response:
+        with urllib.request.urlopen(f"http://{cluster.master_address}{path}", timeout=50) as response:
             assert response.headers["Content-Type"] == kind
             assert response.read() == (WEBUI / ("index.html" if path == "/" else path[1:])).read_bytes()
 
@@ -103,7 +103,7 @@ def operate(cluster, kind, **body):
     request = urllib.request.Request(
         f"http://{cluster.master_address}/api/v1", data, {"Content-Type": "application/json"}
     )
-    with urllib.request.urlopen(request, timeout=5) as answer:
+    with urllib.request.urlopen(request, timeout=50) as answer:
         return answer.status
 
 

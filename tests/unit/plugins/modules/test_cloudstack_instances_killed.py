@@ -61,7 +61,7 @@ def result_of(process):
     return json.loads(output)
 
 
-def until(condition, seconds=20):
+def until(condition, seconds=120):
     deadline = time.monotonic() + seconds
     while not condition():
         assert time.monotonic() < deadline, "it did not come to that"
@@ -92,7 +92,7 @@ class Killable:
 
     def kill(self):
         self.process.send_signal(signal.SIGKILL)
-        self.process.wait(timeout=10)
+        self.process.wait(timeout=120)
         self.process.stdout.close()
 
     def machines(self):
@@ -143,7 +143,7 @@ def test_the_module_is_killed_while_it_deploys(environment, begun):
         module = start_module(environment, double.options())
         until(lambda: double.cloud.calls["deployVirtualMachine"] >= begun)
         module.kill()
-        module.wait(timeout=10)
+        module.wait(timeout=120)
         second = result_of(start_module(environment, double.options()))
         assert not second.get("failed"), second["msg"]
         rows = double.cloud.rows["machine"]

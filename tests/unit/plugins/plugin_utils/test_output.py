@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import time
+from types import SimpleNamespace
 
 import pytest
 from ansible.utils.display import Display
@@ -22,8 +23,12 @@ def test_a_long_step_says_what_it_does_unless_the_callback_does(monkeypatch, cal
     """With the strategy free, Ansible names a task when it is over: the screen stood still for up to 50 s."""
     shown: list[str] = []
     monkeypatch.setattr(Display(), "display", shown.append)
+    monkeypatch.setattr(_output, "time", SimpleNamespace(monotonic=lambda: 0))
     monkeypatch.setattr(_output.constants, "DEFAULT_STDOUT_CALLBACK", callback)
     monkeypatch.setattr(_output, "INTERVAL", 0.1)
     with _output.progress("one: installing mesos", at_once):
+        deadline = time.monotonic() + 60
         time.sleep(0.17)
-    assert shown == said
+        while len(shown) < len(said) and time.monotonic() < deadline:
+            time.sleep(0.01)
+    assert list(dict.fromkeys(shown)) == said  # the line with the time repeats

@@ -30,7 +30,7 @@ def connect(server, monkeypatch, tmp_path):
     def connect(say, scheme="http", **options):
         server.say = say
         endpoint = f"{scheme}://127.0.0.1:{server.server_port}/client/api"
-        cloud = from_options({"endpoint": endpoint, "key": KEY, "secret": SECRET, "timeout": 2, **options})
+        cloud = from_options({"endpoint": endpoint, "key": KEY, "secret": SECRET, "timeout": 60, **options})
         cloud.logged, cloud.slept = [], []
         cloud._log, cloud._sleep = cloud.logged.append, cloud.slept.append
         return cloud

@@ -8,7 +8,6 @@ import fcntl
 import os
 import subprocess
 import sys
-import time
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -75,14 +74,15 @@ def test_a_lock_removed_between_opening_and_locking_is_taken_anew(hosts, monkeyp
 @needs_root
 @pytest.mark.parametrize("how", [fcntl.LOCK_EX, fcntl.LOCK_SH])
 @pytest.mark.parametrize("what", ["hosts", "."])
-def test_another_user_who_locks_what_all_can_read_stops_nothing(module, hosts, how, what):
+def test_another_user_who_locks_what_all_can_read_stops_nothing(module, hosts, how, what, monkeypatch):
+    slept = []
+    monkeypatch.setattr(write, "time", SimpleNamespace(sleep=slept.append, monotonic=lambda: sum(slept)))
     path = os.path.join(os.path.dirname(hosts), what)
     os.chmod(os.path.dirname(hosts), 0o755)  # noqa: S103 - as /etc
     fd = os.open(path, os.O_RDONLY)
     fcntl.flock(fd, how)
-    begun = time.monotonic()
     update(module, hosts, plan_of(lambda old: old + b"10.0.0.1 a\n"))
-    assert time.monotonic() - begun < 3
+    assert sum(slept) < 3
     assert read(hosts).endswith(b"10.0.0.1 a\n")
     os.close(fd)
 

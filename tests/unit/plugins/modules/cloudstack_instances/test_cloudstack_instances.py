@@ -48,7 +48,7 @@ def test_check_mode_says_exactly_what_happens_and_changes_nothing(run, double):
 def test_jobs_run_side_by_side(run, double):
     """Each deployment ends only when all six have begun."""
     together = threading.Barrier(6)
-    double.cloud.seconds["deployVirtualMachine"] = lambda name: together.wait(timeout=20) * 0
+    double.cloud.seconds["deployVirtualMachine"] = lambda name: together.wait(timeout=120) * 0
     assert run(**wish(*"abcdef"))["deployed"] == list("abcdef")
 
 

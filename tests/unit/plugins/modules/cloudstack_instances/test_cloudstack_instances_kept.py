@@ -33,6 +33,7 @@ def test_a_failed_machine_that_was_there_before_stays_whatever_the_cloud_answers
     assert world.sent("destroyVirtualMachine") == []
 
 
+@pytest.mark.usefixtures("idle_clock")
 def test_a_deployment_whose_end_nobody_knows_leaves_the_machine(run, double):
     double.cloud.seconds["deployVirtualMachine"] = 30
     assert "timed out after" in run(job_timeout=1, **wish("a"))["failed_parts"]["a"]

@@ -324,7 +324,7 @@ def test_what_failed_half_way_is_finished_by_the_next_run(run, double, command):
 
 def test_addresses_are_acquired_side_by_side_and_one_that_fails_costs_no_other(run, double):
     together = threading.Barrier(3)
-    double.cloud.seconds["associateIpAddress"] = lambda name: together.wait(timeout=20) * 0
+    double.cloud.seconds["associateIpAddress"] = lambda name: together.wait(timeout=120) * 0
     double.cloud.faults.append(Fault("associateIpAddress", text="Insufficient address capacity"))
     wanted = isolated("a", "b", "c", access={"method": "static_nat"})
     first = run(**wanted)

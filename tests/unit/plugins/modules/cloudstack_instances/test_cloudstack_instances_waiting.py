@@ -57,6 +57,7 @@ def test_a_cloud_that_answers_nothing_more_is_left_alone(run, double, lose, monk
     assert double.cloud.calls["deployVirtualMachine"] == 2
 
 
+@pytest.mark.usefixtures("idle_clock")
 def test_one_deadline_for_all_of_it(run, double):
     """The time is spent on a machine that has to go first; nothing new is begun after it."""
     run(**wish("b"))
@@ -121,6 +122,7 @@ def test_a_machine_on_its_way_is_told_as_well(run, double, logged):
     assert any(text.startswith("Waiting for a (Migrating) [") for text in logged)
 
 
+@pytest.mark.usefixtures("idle_clock")
 def test_a_machine_that_is_stuck_keeps_no_other_from_being_made_or_destroyed(run, double):
     run(**wish("a", "b"))
     double.machine("b")["state"] = "Stopping"

@@ -67,7 +67,7 @@ def test_labels_are_there_from_the_first_moment(run, double):
 def test_operations_run_side_by_side(run, double):
     """Each deployment ends only when all six have begun."""
     together = threading.Barrier(6)
-    double.cloud.seconds["create-instance"] = lambda name: together.wait(timeout=20) * 0
+    double.cloud.seconds["create-instance"] = lambda name: together.wait(timeout=120) * 0
     assert run(**wish(*"abcdef"))["deployed"] == list("abcdef")
 
 
@@ -112,10 +112,11 @@ def test_an_operation_that_times_out_says_what_to_do(run, double):
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("idle_clock")
 def test_an_operation_that_stays_pending_is_taken_up_by_the_next_run(run, double):
     go = threading.Event()
-    double.cloud.seconds["create-instance"] = lambda name: go.wait(30) * 0
-    first = run(job_timeout=4, **wish("a"))  # what comes before the creation takes a second of it on a busy computer
+    double.cloud.seconds["create-instance"] = lambda name: go.wait(120) * 0
+    first = run(job_timeout=1, **wish("a"))
     assert "timed out after" in first["failed_parts"]["a"]
     assert double.instance("a")["labels"] == LABELS
     go.set()
@@ -373,12 +374,15 @@ def test_fingerprints_of_other_forms(run, double, told, goes):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("state", ["absent", "present"])
+@pytest.mark.usefixtures("idle_clock")
 def test_instances_that_an_earlier_run_destroys_are_waited_for(run, double, state):
     """Until they are gone they hold their anti-affinity group and their room."""
     asked = wish("a", "b", spread=["mesos_slave"])
     run(**asked)
     double.cloud.hypervisors = 2
-    double.cloud.seconds["delete-instance"] = 2
+    go = threading.Event()
+    double.cloud.seconds["delete-instance"] = lambda name: go.wait(120) * 1  # and one more second
     assert "timed out after" in run(**removal(job_timeout=1))["msg"]
+    go.set()
     result = run(**(asked if state == "present" else removal()))
     assert (result["failed"], names(double)) == (False, ["a", "b"] if state == "present" else [])
