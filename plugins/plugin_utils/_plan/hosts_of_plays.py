@@ -7,7 +7,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES
+from ansible_collections.aurora.cluster.plugins.plugin_utils._core_version import core_problem
 from ansible_collections.aurora.cluster.plugins.plugin_utils._extra_vars import require_whole
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw, telling
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import PLAN
@@ -77,6 +79,8 @@ def silent_daemons(members: Mapping[str, Mapping[str, Mapping[str, Any]]]) -> li
 
 
 def with_whole_values(hosts: str) -> str:
-    """Return the hosts of a playbook's first play unchanged. Fail if part of a value given with -e would be lost."""
+    """Return the hosts of a playbook's first play unchanged. Fail if ansible-core is too old, or part of a value given with -e would be lost."""
+    if too_old := core_problem():
+        raise AnsibleError(too_old)
     require_whole()
     return hosts
