@@ -1,4 +1,10 @@
 ---
+- name: Wait until the monitoring services run
+  aurora.cluster.component_units:
+    components: [cluster_monitoring]
+    timeout: "{{ cluster_monitoring_health_timeout }}"
+  when: not ansible_check_mode
+
 - name: Wait until Prometheus is ready
   aurora.cluster.component_health:
     daemon: cluster_monitoring

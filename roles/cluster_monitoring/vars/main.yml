@@ -78,8 +78,8 @@ __cluster_monitoring_prometheus:
   programs: "{{ __cluster_monitoring_programs }}"
 __cluster_monitoring_settings:
   global:
-    scrape_interval: "{{ cluster_monitoring_interval }}"
-    evaluation_interval: "{{ cluster_monitoring_interval }}"
+    scrape_interval: "{{ 'cluster_monitoring_interval' | aurora.cluster._read }}"
+    evaluation_interval: "{{ 'cluster_monitoring_interval' | aurora.cluster._read }}"
     external_labels:
       cluster: "{{ __cluster_monitoring_name }}"
   rule_files: [rules.yml]
@@ -110,25 +110,9 @@ __cluster_monitoring_alertmanager:
     'owner': 'root', 'group': 'prometheus', 'mode': '0640', 'secret': true}} }}"
   programs: "{{ __cluster_monitoring_programs }}"
 __cluster_monitoring_sends: "{{ cluster_monitoring_alerts_to | length > 0 or cluster_monitoring_receiver | length > 0 }}"
-__cluster_monitoring_ways:
-  route:
-    receiver: people
-    group_by: [alertname]
-    group_wait: 30s
-    repeat_interval: 4h
-  receivers:
-    - "{{ {'name': 'people'} | combine(__cluster_monitoring_mail if '@' in cluster_monitoring_alerts_to and '://' not in cluster_monitoring_alerts_to else {},
-      __cluster_monitoring_webhook if '://' in cluster_monitoring_alerts_to else {}, cluster_monitoring_receiver) }}"
-__cluster_monitoring_mail:
-  email_configs:
-    - to: "{{ cluster_monitoring_alerts_to }}"
-      from: "{{ cluster_monitoring_mail_from }}"
-      smarthost: "{{ cluster_monitoring_mail_server }}"
-      require_tls: false
-      send_resolved: true
-__cluster_monitoring_webhook:
-  webhook_configs:
-    - url: "{{ cluster_monitoring_alerts_to }}"
+__cluster_monitoring_ways: "{{ 'cluster_monitoring_alerts_to' | aurora.cluster._read | aurora.cluster._alertmanager_settings(
+  'cluster_monitoring_mail_from' | aurora.cluster._read, 'cluster_monitoring_mail_server' | aurora.cluster._read,
+  'cluster_monitoring_receiver' | aurora.cluster._read) }}"
 
 __cluster_monitoring_programs: "{{ cluster_monitoring_install_method | aurora.cluster.programs(cluster_monitoring_package_name,
   cluster_monitoring_package_version, cluster_monitoring_package_dependencies) }}"

@@ -1,0 +1,82 @@
+#!/usr/bin/python
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: component_units
+author: The aurora.cluster authors (!UNKNOWN)
+version_added: 1.0.0
+short_description: Wait until the systemd units of components run and listen (internal)
+description:
+  - A unit passes when it is active and listens on a TCP port. A daemon that rejects its settings exits before it listens.
+  - If a unit is stopped, keeps restarting, or does not listen in time, the module fails and shows the unit's last log lines.
+  - The module needs root to see which unit listens.
+options:
+  components:
+    description: Check each unit of these components that this collection has deployed on the machine.
+    type: list
+    elements: str
+    default: []
+  units:
+    description: Further units to check. These units must exist.
+    type: list
+    elements: str
+    default: []
+  timeout:
+    description: Seconds to wait. The units are checked at least once.
+    type: int
+    default: 0
+extends_documentation_fragment:
+  - ansible.builtin.action_common_attributes
+attributes:
+  check_mode:
+    support: full
+  diff_mode:
+    support: none
+  platform:
+    platforms: linux
+"""
+
+EXAMPLES = r"""
+- name: Wait until the Mesos agent and the Thermos observer run
+  aurora.cluster.component_units:
+    components: [mesos_slave]
+    timeout: 60
+"""
+
+RETURN = r"""
+units:
+  description: The units that were checked.
+  returned: always
+  type: list
+  elements: str
+"""
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
+from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
+from ansible_collections.aurora.cluster.plugins.module_utils._look.running import deployed_units, wait_for_units
+
+
+@reported
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "components": {"type": "list", "elements": "str", "default": []},
+            "units": {"type": "list", "elements": "str", "default": []},
+            "timeout": {"type": "int", "default": 0},
+        },
+        supports_check_mode=True,
+    )
+    if unknown := [name for name in module.params["components"] if name not in COMPONENTS]:
+        module.fail_json(msg=f"Invalid component {unknown[0]}: expected one of {', '.join(COMPONENTS)}", units=[])
+    units = list(dict.fromkeys(module.params["units"] + deployed_units(module.params["components"])))
+    if problems := wait_for_units(module.run_command, units, module.params["timeout"]):
+        module.fail_json(msg="\n\n".join(problems), units=units)
+    module.exit_json(changed=False, units=units)
+
+
+if __name__ == "__main__":
+    main()
