@@ -7,3 +7,4 @@ bugfixes:
   - aurora_scheduler - the checksum file of a release may have comments, several lines, the checksum alone, or the format of OpenSSL 3.
 minor_changes:
   - aurora_scheduler - releases come from the repository ``aurora-scheduler/scheduler``, or from its former name if it has no such file.
+  - preflight - checks ``aurora_scheduler_options`` against the flags of the upstream scheduler's release, up to 0.27.

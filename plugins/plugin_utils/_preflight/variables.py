@@ -15,6 +15,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader i
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import did_you_mean, misspelt
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.written import spellings
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import scheduler_flags
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.passed_over import (
     check_passed_over,
     check_reconfiguration,
@@ -167,7 +168,7 @@ def check_flags(hosts, groups, known, problems):
             extra = hosts[host].get(f"{daemon}_extra_flags")
             for flag, value in options.items() if isinstance(options, dict) else []:
                 if flag in known.typed[daemon] or not (isinstance(extra, list) and flag in extra):
-                    for text in flag_problems(known, daemon, str(flag), _mesos.chosen(hosts[host])):
+                    for text in flag_problems(known, daemon, str(flag), _mesos.chosen(hosts[host]), hosts[host]):
                         problems.add(f"{name}: {text}", host)
                 if value is None or isinstance(value, (list, dict)) or "\n" in str(value):
                     # Not shown, because it may be credentials.
@@ -222,7 +223,7 @@ def check_isolators(hosts, groups, problems):
                 )
 
 
-def flag_problems(known, daemon, flag, distribution=_mesos.DISTRIBUTIONS[_mesos.DEFAULT]):
+def flag_problems(known, daemon, flag, distribution=_mesos.DISTRIBUTIONS[_mesos.DEFAULT], variables=None):
     if flag in known.typed[daemon]:
         yield f"{flag!r} has a dedicated variable: set {known.typed[daemon][flag]} instead"
         return
@@ -232,6 +233,11 @@ def flag_problems(known, daemon, flag, distribution=_mesos.DISTRIBUTIONS[_mesos.
             yield f"{flag!r} cannot be used with {distribution.title} because {distribution.fewer_flags[flag]}. Remove the flag"
             return
         flags = flags | distribution.more_flags
+    if daemon == "aurora_scheduler" and variables:
+        if flag in scheduler_flags.SPANS:
+            yield from scheduler_flags.find_problems(flag, variables)
+            return
+        flags = (flags - scheduler_flags.SPANS.keys()) | scheduler_flags.list_flags(variables)
     if flags is None or flag in flags:
         return
     bare = re.sub(r"^(no-|no_)", "", flag.split("=")[0].lstrip("-")).lower().replace("-", "_").removeprefix("mesos_")

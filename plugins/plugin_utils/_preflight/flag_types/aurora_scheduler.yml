@@ -1,11 +1,13 @@
 ---
 # The flags of Aurora 0.22 whose values have a form, by type (FLAG_VALUES in variables.py), as in embedded/aurora's flags.json.
+# The last line of a list has the flags of later releases (scheduler_flags.py).
 aurora_scheduler:
   boolean:
     [
       allow_container_volumes, allow_docker_parameters, allow_gpu_resource, enable_mesos_fetcher, enable_preemptor, enable_revocable_cpus,
       enable_revocable_ram, enable_update_affinity, framework_announce_principal, hold_offers_forever, kerberos_debug, partition_aware,
       populate_discovery_info, receive_revocable_resources, require_docker_use_executor, sla_aware_kill_non_prod, thermos_home_in_sandbox, zk_in_proc,
+      http_offer_set_filter_enabled,
     ]
   data: [dlog_max_entry_size, thermos_executor_ram]
   duration:
@@ -21,8 +23,13 @@ aurora_scheduler:
       reconciliation_implicit_interval, reconciliation_initial_delay, reconciliation_schedule_spread, sla_aware_kill_retry_max_delay,
       sla_aware_kill_retry_min_delay, sla_coordinator_timeout, sla_stat_refresh_interval, stat_retention_period, stat_sampling_interval,
       transient_task_state_timeout, unavailability_threshold, update_affinity_reservation_hold_time, zk_connection_timeout, zk_session_timeout,
+      http_offer_set_task_fetch_interval, http_offer_set_timeout, probabilistic_priority_assigner_task_fetch_interval,
     ]
-  float: [max_schedule_attempts_per_sec, thermos_executor_cpu]
+  float:
+    [
+      max_schedule_attempts_per_sec, thermos_executor_cpu,
+      probabilistic_priority_assigner_exponent,
+    ]
   integer:
     [
       async_worker_threads, cron_scheduler_num_threads, cron_scheduling_max_batch_size, history_max_per_job_threshold, http_port,
@@ -30,4 +37,5 @@ aurora_scheduler:
       max_task_event_batch_size, max_tasks_per_job, max_tasks_per_schedule_attempt, max_update_action_batch_size, max_update_instance_failures,
       min_required_instances_for_sla_check, native_log_election_retries, native_log_quorum_size, offer_static_ban_cache_max_size,
       preemption_reservation_max_batch_size, reconciliation_explicit_batch_size, scheduling_max_batch_size, sla_aware_action_max_batch_size,
+      http_offer_set_max_retries, http_offer_set_max_starting_tasks_per_slave, http_offer_set_timeout_ms,
     ]
