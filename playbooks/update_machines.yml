@@ -23,10 +23,7 @@
   strategy: ansible.builtin.linear
   any_errors_fatal: true
   become: true
-  vars: &options
-    __release: "{{ update_machines_release | default('', true) }}"
-    __only_security: "{{ update_machines_security | default(false) | bool }}"
-    __versions: "{{ ansible_facts | aurora.cluster._package_versions }}"
+  vars: &proxy
     __proxy: "{{ aurora_cluster_proxy | default({}) }}"
   tasks:
     - name: Determine which machines to update
@@ -35,16 +32,16 @@
         choice: update_machines_only
         choices: "{{ groups['aurora_cluster'] }}"
 
-    - name: Compute the deadline for starting updates
+    - name: Read the options of each machine
       ansible.builtin.set_fact:
-        __aurora_cluster_deadline: "{{ update_machines_until | default('', true) | string | aurora.cluster._deadline(now().isoformat()) }}"
+        __aurora_cluster_wishes: "{{ __aurora_cluster_chosen | aurora.cluster._machine_wishes(hostvars, now().isoformat()) }}"
       run_once: true
 
     - name: Check for updates
       aurora.cluster.machine_updates:
         refresh: true
-        only_security: "{{ __only_security }}"
-        versions: "{{ __versions }}"
+        only_security: "{{ __aurora_cluster_wishes[inventory_hostname].only_security }}"
+        versions: "{{ __aurora_cluster_wishes[inventory_hostname].versions }}"
       environment: "{{ __proxy }}"
       register: __aurora_cluster_waiting
       when: inventory_hostname in __aurora_cluster_chosen
@@ -57,7 +54,7 @@
 
     - name: Plan the updates
       ansible.builtin.set_fact:
-        __aurora_cluster_updates: "{{ __aurora_cluster_chosen | aurora.cluster._machine_plan(hostvars, groups, __aurora_cluster_state) }}"
+        __aurora_cluster_updates: "{{ __aurora_cluster_wishes | aurora.cluster._machine_plan(hostvars, groups, __aurora_cluster_state) }}"
       run_once: true
 
     - name: Show the plan
@@ -94,11 +91,23 @@
   serial: "{{ hostvars | default({}) | aurora.cluster.setting(groups, 'mesos_slave_serial') }}"
   any_errors_fatal: true
   become: true
-  vars: *options
+  vars: *proxy
   tasks: &turn
-    - name: Stop if the deadline has passed
+    - name: Stop here in check mode
       ansible.builtin.meta: end_play
-      when: ansible_check_mode or (__aurora_cluster_deadline | length > 0 and now().isoformat() > __aurora_cluster_deadline)
+      when: ansible_check_mode
+
+    - name: Check whether the deadline has passed
+      ansible.builtin.debug:
+        msg: "{{ inventory_hostname }} was not updated because its deadline has passed. Run the same command again to update it."
+      vars:
+        __deadline: "{{ __aurora_cluster_updates.rows[inventory_hostname].wish.deadline }}"
+      register: __aurora_cluster_late
+      when: __deadline | length > 0 and now().isoformat() > __deadline
+
+    - name: Skip the machine after its deadline
+      ansible.builtin.meta: end_host
+      when: __aurora_cluster_late is not skipped
 
     - name: Update the machine and report any failure
       ansible.builtin.include_tasks: tasks/update.yml
@@ -110,7 +119,7 @@
   serial: 1
   any_errors_fatal: true
   become: true
-  vars: *options
+  vars: *proxy
   tasks: *turn
 
 - name: Check the running cluster

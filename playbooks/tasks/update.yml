@@ -5,9 +5,9 @@
     __rows: "{{ __aurora_cluster_updates.rows }}"
     __row: "{{ __rows[inventory_hostname] }}"
     __asked: &asked
-      only_security: "{{ __only_security }}"
-      versions: "{{ __versions }}"
-      release: "{{ __release }}"
+      only_security: "{{ __row.wish.only_security }}"
+      versions: "{{ __row.wish.versions }}"
+      release: "{{ __row.release }}"
   block:
     - name: Check that the other members can maintain quorum
       ansible.builtin.include_role:
@@ -31,9 +31,7 @@
         tasks_from: drain
       vars:
         mesos_slave_drain_agents: "{{ __leaving | aurora.cluster.agent_names(hostvars) }}"
-        # The tasks of a single agent wait until it is back, which update_machines_outage accepts.
-        mesos_slave_drain_overload: &alone "{{ groups['mesos_slave'] | length == 1
-          or hostvars[inventory_hostname].mesos_slave_drain_overload | default(false) | bool }}"
+        mesos_slave_drain_overload: &overload "{{ __leaving | map('extract', __rows, 'overload') is all }}"
         __leaving: "{{ ansible_play_batch | map('extract', __rows) | selectattr('drain') | selectattr('reboot') | map(attribute='host') }}"
       when: __leaving | length > 0
 
@@ -53,7 +51,7 @@
 
     - name: Determine whether to reboot the machine
       ansible.builtin.set_fact:
-        __aurora_cluster_next_step: "{{ __row | aurora.cluster._machine_step(__aurora_cluster_waiting, update_machines_reboot | default('needed')) }}"
+        __aurora_cluster_next_step: "{{ __row | aurora.cluster._machine_step(__aurora_cluster_waiting) }}"
 
     - name: Drain the agents whose machines now need a reboot
       ansible.builtin.include_role:
@@ -61,7 +59,7 @@
         tasks_from: drain
       vars:
         mesos_slave_drain_agents: "{{ __leaving | aurora.cluster.agent_names(hostvars) }}"
-        mesos_slave_drain_overload: *alone
+        mesos_slave_drain_overload: *overload
         __leaving: "{{ ansible_play_batch | map('extract', __rows) | selectattr('drain') | rejectattr('reboot') | map(attribute='host')
           | map('extract', hostvars) | selectattr('__aurora_cluster_next_step.reboot') | map(attribute='inventory_hostname') }}"
       when: __leaving | length > 0
@@ -71,7 +69,7 @@
       block:
         - name: "Reboot {{ inventory_hostname }}"
           ansible.builtin.reboot:
-            reboot_timeout: "{{ update_machines_reboot_timeout | default(600) }}"
+            reboot_timeout: "{{ __row.wish.reboot_timeout }}"
 
         - name: Reacquire the cluster lock
           aurora.cluster.cluster_lock:
@@ -122,8 +120,10 @@
 
     - name: Pause before the next machine
       ansible.builtin.pause:
-        seconds: "{{ aurora_cluster_pause_between_members }}"
-      when: aurora_cluster_pause_between_members | default(0) | int > 0
+        seconds: "{{ __pause }}"
+      vars:
+        __pause: "{{ ansible_play_batch | map('extract', __rows) | map(attribute='wish.pause') | max }}"
+      when: __pause > 0
   rescue:
     - name: Report the failure and how to resume
       ansible.builtin.fail:

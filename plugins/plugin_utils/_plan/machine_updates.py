@@ -6,14 +6,15 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from dataclasses import asdict
 from datetime import datetime, timedelta
 from typing import Any
 
 from ansible.errors import AnsibleError
-from ansible.module_utils.parsing.convert_bool import boolean
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.module_utils._computer import computer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._endpoints import agent_names
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import machines
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import leads
 
@@ -32,24 +33,41 @@ def package_versions(facts: Mapping[str, Any]) -> dict[str, str]:
     return {program["name"]: program["version"] for program in programs if program.get("version")}
 
 
+def read_wish(given: Mapping[str, Any], now: str) -> machines.Wish:
+    """Return the options of a machine from its variables. Nothing else in the playbook reads these variables."""
+    return machines.Wish(
+        reboot=read(given, "update_machines_reboot"),
+        release=read(given, "update_machines_release") or "",
+        outage=read(given, "update_machines_outage"),
+        only_security=read(given, "update_machines_security"),
+        versions=package_versions(given["ansible_facts"]),
+        reboot_timeout=read(given, "update_machines_reboot_timeout"),
+        deadline=deadline(read(given, "update_machines_until") or "", now),
+        pause=read(given, "aurora_cluster_pause_between_members") or 0,
+        overload=read(given, "mesos_slave_drain_overload"),
+    )
+
+
+def read_wishes(hosts: list[str], hostvars: Mapping[str, Any], now: str) -> dict[str, dict[str, Any]]:
+    """Return host -> its options."""
+    return {host: asdict(read_wish(hostvars[host], now)) for host in hosts}
+
+
 def machine_plan(
-    hosts: list[str], hostvars: Mapping[str, Any], groups: Mapping[str, list[str]], state: Mapping[str, Any]
+    wishes: Mapping[str, Any], hostvars: Mapping[str, Any], groups: Mapping[str, list[str]], state: Mapping[str, Any]
 ) -> dict[str, Any]:
-    """Return the plan (plugin_utils/_plan/machines.py). state: what the module cluster_state returned."""
+    """Return the plan (plugin_utils/_plan/machines.py). wishes: from read_wishes. state: what the module cluster_state returned."""
+    hosts = list(wishes)
     leaders = {
         host: sum(host in (groups.get(component) or []) and leads(hostvars[host], component) for component in ENSEMBLES)
         for host in hosts
     }
     names = {agent["name"] for agent in state["agents"] if agent["drained"]}
     drained = [host for host in hosts if agent_names([host], hostvars)[0] in names]
-    given = hostvars[hosts[0]]
-    wish = machines.Wish(
-        str(given.get("update_machines_reboot", machines.NEEDED)),
-        str(given.get("update_machines_release") or ""),
-        boolean(given.get("update_machines_outage", False)),
-    )
+    # dataclasses cannot copy Ansible's own dictionaries.
+    options = {host: machines.Wish(**{**wish, "versions": {**wish["versions"]}}) for host, wish in wishes.items()}
     looks = {host: hostvars[host][SEEN] for host in hosts}
-    return machines.plan(looks, groups, leaders, drained, wish, computer())
+    return machines.plan(looks, groups, leaders, drained, options, computer())
 
 
 def machine_turns(hostvars: Mapping[str, Any], turn: str) -> list[str] | str:

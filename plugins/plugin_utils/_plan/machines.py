@@ -22,15 +22,35 @@ NAMED = 3  # how many packages are listed by name
 
 
 @dataclass
+class Wish:
+    """The options of one machine.
+
+    reboot: NEEDED, ALWAYS or NEVER. release: the codename of the next Debian. versions: package -> the versions that the inventory allows.
+    deadline: the time after which its update does not start, or "". overload: whether its agent is drained even if tasks would stay pending.
+    """
+
+    reboot: str = NEEDED
+    release: str = ""
+    outage: bool = False
+    only_security: bool = False
+    versions: dict[str, str] = field(default_factory=dict)
+    reboot_timeout: int = 600
+    deadline: str = ""
+    pause: int = 0
+    overload: bool = False
+
+
+@dataclass
 class Row:
-    """The plan for one machine.
+    """The plan for one machine. The work takes all its orders from this row.
 
     does: update, restart or reboot, as shown in the table. turn: "" for a machine with nothing to do. reboot: whether it is known before the update
     that the machine reboots. drain: whether its agent is drained for that, and reactivated afterwards. here: whether the playbook runs on it.
-    needs: the ensembles in which a majority of the other members must be healthy right before its update.
+    needs: the ensembles in which a majority of the other members must be healthy right before its update. release: the release that it is upgraded to.
     """
 
     host: str
+    wish: Wish
     does: str = ""
     why: str = ""
     turn: str = ""
@@ -38,15 +58,8 @@ class Row:
     drain: bool = False
     here: bool = False
     needs: list[str] = field(default_factory=list)
-
-
-@dataclass
-class Wish:
-    """The user's options: `reboot` is NEEDED, ALWAYS or NEVER, and `release` is the codename of the next Debian."""
-
-    reboot: str = NEEDED
     release: str = ""
-    outage: bool = False
+    overload: bool = False
 
 
 def _count(number: int, what: str) -> str:
@@ -90,7 +103,12 @@ def row(host: str, seen: Mapping[str, Any], wish: Wish, controller: str) -> Row:
         reasons.append(f"outdated files still in use by {units}")
     if seen["begun"] and not does:
         does.append("finish")
-    return Row(host, ", ".join(does), "; ".join(reasons), reboot=reboot and not here, here=here)
+    return Row(host, wish, ", ".join(does), "; ".join(reasons), reboot=reboot and not here, here=here, release=release)
+
+
+def may_reboot(each: Row) -> bool:
+    """Return whether a machine is not known to reboot, but does if its updates require that."""
+    return "update" in each.does and each.wish.reboot == NEEDED and not (each.reboot or each.here)
 
 
 def keeps_majority(group: list[str]) -> bool:
@@ -98,9 +116,9 @@ def keeps_majority(group: list[str]) -> bool:
     return len(group) - 1 >= quorum(group)
 
 
-def next_step(row: Mapping[str, Any], seen: Mapping[str, Any], reboot: str) -> dict[str, Any]:
+def next_step(row: Mapping[str, Any], seen: Mapping[str, Any]) -> dict[str, Any]:
     """Return whether a machine reboots, and otherwise the components to restart. seen: its state after the updates were installed."""
-    reboots = not row["here"] and (reboot == ALWAYS or (reboot == NEEDED and bool(seen["reboot"])))
+    reboots = row["reboot"] or (not row["here"] and row["wish"]["reboot"] == NEEDED and bool(seen["reboot"]))
     outdated = {UNIT_OF.get(unit) for unit in seen["daemons"]}
     return {"reboot": reboots, "restart": [name for name in COMPONENTS if name in outdated and not reboots]}
 
@@ -128,17 +146,17 @@ def outages(hosts: Iterable[str], groups: Mapping[str, list[str]]) -> list[str]:
     return told
 
 
-def refusals(
-    looks: Mapping[str, Mapping[str, Any]], hosts: list[str], groups: Mapping[str, list[str]], wish: Wish
-) -> list[str]:
+def refusals(looks: Mapping[str, Mapping[str, Any]], busy: list[Row], groups: Mapping[str, list[str]]) -> list[str]:
     """Return the reasons why the run must not start, one message each."""
-    full = [f"{host}: {sentence}" for host in hosts for sentence in looks[host]["lacking"]]
-    return full + ([] if wish.outage else outages(hosts, groups))
+    full = [f"{each.host}: {sentence}" for each in busy for sentence in looks[each.host]["lacking"]]
+    return full + outages([each.host for each in busy if not each.wish.outage], groups)
 
 
 def notes(looks: Mapping[str, Mapping[str, Any]], rows: list[Row], controller: str) -> list[str]:
     """Return the notes that are shown below the table."""
     found = []
+    if unsure := [row.host for row in rows if may_reboot(row)]:
+        found.append(f"Rebooted only if the installed updates require it: {join_names(unsure)}.")
     if containers := [row.host for row in rows if row.turn and looks[row.host]["container"]]:
         found.append(
             f"Containers: {join_names(containers)}. Containers share the host's kernel and a reboot restarts only the container, so update the host as well."
@@ -170,7 +188,7 @@ def plan(
     groups: Mapping[str, list[str]],
     leaders: Mapping[str, int],
     drained: Iterable[str],
-    wish: Wish,
+    wishes: Mapping[str, Wish],
     controller: str,
 ) -> dict[str, Any]:
     """Return the rows in update order, the table, and the reasons to refuse the run.
@@ -180,13 +198,15 @@ def plan(
     """
     members = {host for component in ENSEMBLES for host in groups.get(component) or []}
     agents = groups.get("mesos_slave") or []
-    rows = [row(host, seen, wish, controller) for host, seen in looks.items()]
+    rows = [row(host, seen, wishes[host], controller) for host, seen in looks.items()]
     for each in rows:
         if each.does:
             each.turn = TURN_MEMBERS if each.host in members else TURN_AGENTS
         each.needs = [
             name for name in ENSEMBLES if each.host in (groups.get(name) or []) and keeps_majority(groups[name])
         ]
+        # The tasks of a single agent wait until it is back, which update_machines_outage accepts.
+        each.overload = each.wish.overload or len(agents) == 1
         each.drain = each.host in agents and (each.host not in drained or bool(looks[each.host]["begun"]))
     # The canary is an agent. The controller comes after the machines that this run reboots.
     rows.sort(
@@ -198,10 +218,11 @@ def plan(
             each.host not in agents,
         )
     )
-    busy = [each.host for each in rows if each.turn]
+    busy = [each for each in rows if each.turn]
     return {
         "rows": {each.host: asdict(each) for each in rows},
         "table": [*table(rows), *notes(looks, rows, controller)],
-        "refusals": refusals(looks, busy, groups, wish),
+        "refusals": refusals(looks, busy, groups),
+        "drains": [each.host for each in busy if each.drain and (each.reboot or each.release or may_reboot(each))],
         "to_do": bool(busy),
     }

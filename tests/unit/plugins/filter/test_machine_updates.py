@@ -3,13 +3,49 @@
 
 from __future__ import annotations
 
+import re
+from pathlib import Path
+
 import pytest
+import yaml
 from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.machine_updates import (
     deadline,
     machine_turns,
     package_versions,
+    read_wishes,
 )
+
+PLAYBOOKS = Path(__file__).parents[4] / "playbooks"
+# A variable of the user that is read, as opposed to a key that is set. The proxy is no order, and may contain a password.
+OPTION = re.compile(
+    r"\b(?:update_machines|mesos_slave|aurora_cluster(?!_proxy))_\w+|\bhostvars\[|__aurora_cluster_wishes"
+)
+
+
+def list_values(node):
+    if isinstance(node, dict):
+        return [value for key, each in node.items() if key not in ("name", "msg") for value in list_values(each)]
+    return [value for each in node for value in list_values(each)] if isinstance(node, list) else [str(node)]
+
+
+def test_the_work_reads_no_option():
+    plays = yaml.safe_load((PLAYBOOKS / "update_machines.yml").read_text())
+    work = [(play["vars"], play["tasks"]) for play in plays if "_machine_turns" in play.get("hosts", "")]
+    files = [yaml.safe_load(path.read_text()) for path in PLAYBOOKS.glob("tasks/update*.yml")]
+    assert work
+    assert files
+    assert OPTION.findall(" ".join(list_values([[*map(list, work)], files]))) == []
+    assert OPTION.findall(" ".join(list_values([{"when": "update_machines_reboot == 'always'"}])))
+
+
+def test_options_are_those_of_each_machine():
+    hostvars = {
+        "a": {"ansible_facts": {}},
+        "b": {"ansible_facts": {}, "update_machines_security": "y", "update_machines_release": "trixie"},
+    }
+    wishes = read_wishes(["a", "b"], hostvars, "2026-12-23T04:10:00")
+    assert [(wish["only_security"], wish["release"]) for wish in wishes.values()] == [(False, ""), (True, "trixie")]
 
 
 def test_a_time_of_day_is_the_next_one():
@@ -42,3 +78,9 @@ def test_hosts_of_a_turn():
     hostvars = {"a": {}, "b": {"__aurora_cluster_updates": {"rows": rows}}}
     assert machine_turns(hostvars, "agents") == ["b", "a"]
     assert machine_turns({"a": {}}, "agents") == "all:!all"
+
+
+def test_no_for_the_reboot_is_answered_with_the_right_form():
+    with pytest.raises(AnsibleError, match="never") as error:
+        read_wishes(["a"], {"a": {"ansible_facts": {}, "update_machines_reboot": False}}, "2026-12-23T04:10:00")
+    assert "quotes" not in str(error.value)

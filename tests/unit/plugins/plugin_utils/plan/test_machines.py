@@ -29,7 +29,9 @@ def seen(**more):
 
 def plan(looks=None, leaders=None, drained=(), groups=None, controller="here", **wish):
     looks = looks or {host: seen(updates=[UPDATE]) for host in [*CORE, "tools", *AGENTS]}
-    return machines.plan(looks, groups or GROUPS, leaders or {}, drained, Wish(**wish), controller)
+    return machines.plan(
+        looks, groups or GROUPS, leaders or {}, drained, dict.fromkeys(looks, Wish(**wish)), controller
+    )
 
 
 def test_agents_come_first_and_leaders_last():
@@ -100,16 +102,37 @@ def test_a_machine_without_room_is_refused():
     assert plan({"agent1": seen(updates=[UPDATE], lacking=["too full."])})["refusals"] == ["agent1: too full."]
 
 
+def step(before, after, **wish):
+    return machines.next_step(plan({"agent1": before}, **wish)["rows"]["agent1"], after)
+
+
 def test_the_step_after_the_updates():
-    row = {"here": False}
+    before = seen(updates=[UPDATE])
     outdated = {"daemons": {"thermos.service": ["/usr/bin/python3.11"], "zookeeper.service": ["/usr/lib/jvm"]}}
-    assert machines.next_step(row, seen(**outdated), "needed") == {
-        "reboot": False,
-        "restart": ["zookeeper", "mesos_slave"],
+    assert step(before, seen(**outdated)).items() >= {"reboot": False, "restart": ["zookeeper", "mesos_slave"]}.items()
+    assert step(before, seen(**outdated, reboot=["a kernel"])).items() >= {"reboot": True, "restart": []}.items()
+    assert step(seen(computer="here"), seen(reboot=["a kernel"]), reboot="always")["reboot"] is False
+    assert step(before, seen(reboot=["a kernel"]), reboot="never")["reboot"] is False
+    assert step(seen(updates=[KERNEL]), seen())["reboot"] is True  # as the plan showed
+
+
+def test_each_machine_is_planned_with_its_own_options():
+    looks = {host: seen(updates=[UPDATE]) for host in ["tools", *AGENTS]}
+    looks["tools"]["reboot"] = ["a kernel"]
+    wishes = {"tools": Wish(reboot="never"), "agent1": Wish(reboot="always"), "agent2": Wish(release="trixie")}
+    rows = machines.plan(looks, GROUPS, {}, [], wishes, "here")["rows"]
+    assert {host: (row["does"], row["release"]) for host, row in rows.items()} == {
+        "tools": ("update", ""),
+        "agent1": ("update, reboot", ""),
+        "agent2": ("update, reboot", "trixie"),
     }
-    assert machines.next_step(row, seen(**outdated, reboot=["a kernel"]), "needed") == {"reboot": True, "restart": []}
-    assert machines.next_step({"here": True}, seen(reboot=["a kernel"]), "always")["reboot"] is False
-    assert machines.next_step(row, seen(reboot=["a kernel"]), "never")["reboot"] is False
+    assert rows["agent2"]["why"] == "Debian bookworm to trixie"
+
+
+def test_one_machine_cannot_accept_the_outage_of_another():
+    looks = {host: seen(updates=[UPDATE]) for host in ("agent1", "core1")}
+    wishes = {"agent1": Wish(outage=True), "core1": Wish()}
+    assert machines.plan(looks, {**GROUPS, "zookeeper": ["core1"]}, {}, [], wishes, "here")["refusals"]
 
 
 def test_the_table_tells_containers_held_packages_and_the_controller():
