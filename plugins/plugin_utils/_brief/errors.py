@@ -4,13 +4,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from ansible.playbook.block import Block
 from ansible.playbook.task import Task
+from ansible_collections.aurora.cluster.plugins.plugin_utils._brief.reasons import is_in
 
-LINES = 20  # of what a program printed before it failed
+FAILS = {"ansible.builtin.fail", "ansible.legacy.fail", "fail"}
 
 
 @dataclass
@@ -23,6 +24,9 @@ class Failure:
     text: str
     guards: set[str] = field(default_factory=set)  # the blocks that may rescue the run from it
     rescues: set[str] = field(default_factory=set)  # the blocks whose rescue it is part of
+    explains: bool = False  # whether its task only prints a message
+    follows: int = 0  # how many failures led to it, each through a rescue
+    first: str = ""  # the title of the first of them
 
 
 def _blocks(task: Task) -> Iterator[tuple[Block, bool]]:
@@ -35,33 +39,6 @@ def _blocks(task: Task) -> Iterator[tuple[Block, bool]]:
             elif any(other._uuid == child._uuid for other in parent.block):
                 yield parent, False
         child, parent = parent, getattr(parent, "_parent", None)
-
-
-def _printed(result: Mapping) -> list[str]:
-    """Return the last lines of a program's errors, or else of its output."""
-    for channel in ("stderr", "module_stderr", "stdout", "module_stdout"):
-        if said := str(result.get(channel) or "").strip():
-            return said.splitlines()[-LINES:]
-    return []
-
-
-def text_of(result: Mapping, failed: Sequence[Mapping] = ()) -> str:
-    """Return what a failed task says, as text. `failed` are the results of its failed items."""
-    if "censored" in result:
-        return str(result["censored"])
-    if failed:
-        texts = {text_of(item): item.get("_ansible_item_label", item.get("item")) for item in failed}
-        return "\n".join(text if str(label) in text else f"{label}: {text}" for text, label in texts.items())
-    message = result.get("msg") or result.get("reason") or ""
-    said = "\n".join(map(str, message)) if isinstance(message, list) else str(message).strip()
-    more = [line for line in _printed(result) if line.strip() and line.strip() not in said]
-    if more and result.get("cmd"):
-        command = result["cmd"]
-        said += f"\n{' '.join(map(str, command)) if isinstance(command, list) else command}"
-    return (
-        "\n".join(filter(None, [said, *more]))
-        or "The task failed without an error message. Run again with -v for details."
-    )
 
 
 class Errors:
@@ -84,28 +61,33 @@ class Errors:
             text,
             guards=set() if final else {block._uuid for block, rescue in blocks if not rescue},
             rescues={block._uuid for block, rescue in blocks if rescue},
+            explains=task.action in FAILS,
         )
         if failure.guards:
             self._rescued.append(failure)
             return
-        causes = [other for other in self._rescued if other.host == host and other.guards & failure.rescues]
+        guarded = [other for other in self._rescued if other.guards & failure.rescues]
+        # With any_errors_fatal, a machine can run the rescue for the failure of another machine.
+        causes = [other for other in guarded if other.host == host] or guarded
         self._rescued = [other for other in self._rescued if other not in causes]
-        self._found += [*causes, failure]
+        chain = [*causes, failure]
+        for number, one in enumerate(chain):
+            one.first, one.follows = chain[0].title, number
+            # A rescue often quotes the error that it explains.
+            if any(later.host == one.host and is_in(one.text, later.text) for later in chain[number + 1 :]):
+                one.text = ""
+        self._found += chain
 
     def admit(self, hosts: set[str]) -> None:
         """Count the failures of machines that were not rescued after all."""
         known = {failure.host for failure in self._found}
         self._found += [failure for failure in self._rescued if failure.host in hosts - known]
 
-    def take(self) -> list[tuple[str, list[str], str]]:
-        """Return title, machines and text of each error, and forget them. What a later one repeats is left out."""
-        texts: dict[str, list[Failure]] = {}
-        for failure in self._found:
-            texts.setdefault(failure.text, []).append(failure)
-        self._found, self._rescued = [], []
-        last = list(texts)
-        return [
-            (failures[0].title, list(dict.fromkeys(failure.where for failure in failures if failure.where)), text)
-            for number, (text, failures) in enumerate(texts.items(), start=1)
-            if not any(text in later for later in last[number:])
-        ]
+    def take(self) -> list[tuple[Failure, list[str]]]:
+        """Return each different failure with its machines, the causes before what follows from them, and forget them."""
+        found, self._found, self._rescued = self._found, [], []
+        order = list(dict.fromkeys(failure.first or failure.title for failure in found))
+        same: dict[tuple[str, str], list[Failure]] = {}
+        for failure in sorted(found, key=lambda one: (order.index(one.first or one.title), one.follows)):
+            same.setdefault((failure.title, failure.text), []).append(failure)
+        return [(failures[0], sorted({failure.where for failure in failures} - {""})) for failures in same.values()]
