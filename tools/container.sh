@@ -25,7 +25,10 @@ find_engine() {
   [ "$(uname -s) $(uname -m)" = "Linux x86_64" ] || stop "this needs Linux on amd64"
   "$engine" info >/dev/null || stop "$engine does not answer (see above); start it, or run this as root"
   # Machines need mounts and cgroups that no container of an ordinary user gets.
-  [[ "$("$engine" info --format '{{.Host.Security.Rootless}}' 2>/dev/null)" != true ]] || stop "run this as root, because rootless containers cannot have machines"
+  # Podman has a field for this, and Docker has a security option.
+  local rootless
+  rootless="$("$engine" info --format '{{.Host.Security.Rootless}}' 2>/dev/null || "$engine" info --format '{{.SecurityOptions}}')"
+  [[ "$rootless" != true && "$rootless" != *name=rootless* ]] || stop "run this as root, because rootless containers cannot have machines"
 }
 
 create() {
@@ -34,6 +37,16 @@ create() {
   "$engine" run --detach --name "$name" --hostname "$name" --privileged --cgroupns host \
     --volume /sys/fs/cgroup:/sys/fs/cgroup --volume "$name:/var/lib/aurora-cluster" --volume "$PWD:/checkout:ro" \
     "${publish[@]}" "${options[@]}" "$image" sleep infinity >/dev/null
+}
+
+# The machines' cgroups are in this computer's trees, and survive the container. A cgroup with processes belongs to a cluster outside it.
+remove_cgroups() {
+  local group
+  for group in /sys/fs/cgroup/{,*/}aurora-cluster/aurora; do
+    [[ -d "$group" && -z "$(find "$group" -name cgroup.procs -exec cat {} +)" ]] || continue
+    find "$group" -depth -type d -exec rmdir {} + || stop "run this as root to remove the empty cgroups in $group"
+    rmdir --ignore-fail-on-non-empty "${group%/*}" 2>/dev/null || true # other sets may use it
+  done
 }
 
 # In the container, as root.
@@ -74,6 +87,7 @@ case "${1:-}" in
     find_engine
     if "$engine" container inspect "$name" >/dev/null 2>&1; then "$engine" rm --force "$name" >/dev/null; fi
     if "$engine" volume inspect "$name" >/dev/null 2>&1; then "$engine" volume rm "$name" >/dev/null; fi
+    remove_cgroups
     ;;
   *)
     sed -n 's/^# \(container.sh .*\)/\1/p' "$0" >&2

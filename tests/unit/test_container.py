@@ -13,7 +13,8 @@ ROOT = Path(__file__).parents[2]
 ENGINE = """#!/bin/sh
 echo "$*" >>"$(dirname "$0")/asked"
 case "$*" in
-  info\\ --format*) echo "${ROOTLESS:-false}" ;;
+  *.Host.*) [ -z "${DOCKER:-}" ] && echo "${ROOTLESS:-false}" ;;
+  *.SecurityOptions*) echo "[$DOCKER]" ;;
   "container inspect"* | "volume inspect"*) [ -n "$THERE" ] ;;
 esac
 """
@@ -62,8 +63,30 @@ def test_nothing_is_left_and_nothing_is_removed_twice(run):
     assert not [line for line in asked if " rm " in f" {line} "]
 
 
-def test_what_cannot_work_is_told(run):
-    status, said, asked = run("up", ROOTLESS="true")
+def test_docker_as_root_is_accepted(run):
+    assert run("up", DOCKER="name=seccomp,profile=builtin name=cgroupns")[0] == 0
+
+
+def test_down_removes_only_cgroups_without_processes(tmp_path):
+    trees = tmp_path / "cgroup"
+    for group in ("aurora/one/a", "blue/one"):
+        (trees / "cpu/aurora-cluster" / group).mkdir(parents=True)
+    (trees / "aurora-cluster/aurora/one/a").mkdir(parents=True)
+    (trees / "memory/aurora-cluster/aurora/one/a").mkdir(parents=True)
+    (trees / "memory/aurora-cluster/aurora/one/cgroup.procs").write_text("17\n")
+    script = f"mount --bind {trees} /sys/fs/cgroup && CONTAINER_ENGINE=true {ROOT}/tools/container.sh down"
+    subprocess.run(["unshare", "--map-root-user", "--mount", "sh", "-c", script], check=True)
+    assert sorted(str(path.relative_to(trees)) for path in trees.glob("**/one")) == [
+        "cpu/aurora-cluster/blue/one",
+        "memory/aurora-cluster/aurora/one",
+    ]
+    assert (trees / "memory/aurora-cluster/aurora/one/a").is_dir()
+    assert not (trees / "aurora-cluster").exists()
+
+
+@pytest.mark.parametrize("engine", [{"ROOTLESS": "true"}, {"DOCKER": "name=seccomp,profile=builtin name=rootless"}])
+def test_what_cannot_work_is_told(run, engine):
+    status, said, asked = run("up", **engine)
     assert (status, said) == (1, "container: run this as root, because rootless containers cannot have machines\n")
     assert not [line for line in asked if line.startswith("run ")]
     assert run("something")[0] == 2
