@@ -20,6 +20,7 @@
     __cluster: "{{ groups['aurora_scheduler'] | default([]) | map('extract', hostvars, 'aurora_scheduler_cluster_name') | select('defined') | first
       | default(groups | aurora.cluster.cluster_name(hostvars)) }}"
     __job: "{{ __cluster }}/www-data/prod/hello"
+    __timeout: "{{ 'hello_world_timeout' | aurora.cluster._read }}"
     __task: "{{ __hello.tasks | first }}"
     __pages: "{{ groups | aurora.cluster.interfaces(hostvars) }}"
     __page: "{{ __pages | select('match', 'Aurora') | first | split | last }}/www-data/prod/hello"
@@ -34,7 +35,7 @@
             key: "{{ __job }}"
             content: "{{ lookup('ansible.builtin.file', 'hello_world.aurora', rstrip=false)
               | replace(\"cluster='example'\", \"cluster='\" ~ __cluster ~ \"'\") }}"
-            timeout: 90
+            timeout: "{{ __timeout }}"
           register: __hello
 
         - name: Read the job output
@@ -54,7 +55,7 @@
                 path: /files/read?offset=0&length=4096&path={{ __output | urlencode }}
               register: __printed # with status 404 while the process has not begun
               until: __printed.status == 200 and __printed.json.data | length > 0
-              retries: 30
+              retries: "{{ __timeout }}"
               delay: 1
 
             - name: Show the output
@@ -72,3 +73,4 @@
               ~ ansible_failed_result.msg | default('no output') }}.
               A task that stays PENDING usually needs more CPU, memory or disk than any agent has available. See {{ __page }} for the pending reason, or
               run `aurora job status {{ __job }}` on {{ inventory_hostname }} for the task's events. Then run this playbook again.
+              On slow machines, raise hello_world_timeout.
