@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The targets of the Makefile find ansible.cfg wherever the checkout lies."""
+"""The targets of the Makefile work wherever the checkout is, or say what they need."""
 
 from __future__ import annotations
 
 import os
 import re
+import shutil
 import subprocess
 from pathlib import Path
 
@@ -19,7 +20,7 @@ def make(directory: Path, target: str, play: str, **environment: str) -> str:
     """Run a target in a directory with another program in place of ansible-playbook, and nothing that it needs."""
     clean = {name: value for name, value in os.environ.items() if name not in ("ANSIBLE_CONFIG", "MAKEFLAGS")}
     without = [f"--assume-old={name}" for name in ("tools", "test-tools", "packages")]
-    command = ["make", "--silent", f"--file={ROOT / 'Makefile'}", *without, target, f"PLAY={play}"]
+    command = ["make", "--silent", f"--file={ROOT / 'Makefile'}", *without, target, f"PLAY={play}", "USER_ID=0"]
     done = subprocess.run(
         command, cwd=directory, env={**clean, **environment}, check=True, capture_output=True, text=True
     )
@@ -42,3 +43,72 @@ def test_it_is_read_where_everybody_can_write(tmp_path):
     (tmp_path / "ansible.cfg").write_text("[defaults]\nforks = 17\n", encoding="utf-8")
     tmp_path.chmod(0o777)
     assert "= 17" in make(tmp_path, "plan", "ansible-config dump --only-changed; exit;")
+
+
+@pytest.mark.parametrize("target", ["up", "plan", "status", "ssh", "down", "test", "molecule", "long-fresh"])
+def test_a_user_is_sent_to_sudo_before_anything_runs(tmp_path, target):
+    command = ["make", f"--file={ROOT / 'Makefile'}", target, "AURORA=0.25.0", "USER_ID=1000"]
+    environment = {"PATH": os.environ["PATH"], "CLUSTER": "blue"}
+    done = subprocess.run(command, cwd=tmp_path, env=environment, check=False, capture_output=True, text=True)
+    assert f"Run: sudo make {target} AURORA=0.25.0 CLUSTER=blue." in done.stderr
+    assert (done.returncode, done.stdout, list(tmp_path.iterdir())) == (2, "", [])
+
+
+@pytest.mark.skipif(os.geteuid() != 0, reason="only root can give files to another user")
+@pytest.mark.parametrize(("end", "status"), [("true", 0), ("false", 2), ("kill -INT 0", -2)])
+def test_the_checkout_stays_the_users(tmp_path, end, status):
+    checkout = tmp_path / "checkout"
+    checkout.mkdir()
+    os.chown(checkout, 1234, 1234)
+    (tmp_path / "outside").touch()
+    play = f"mkdir -p .cache/venv; ln -s ../../outside .cache/link; touch new; {end}; exit;"
+    command = ["make", f"--file={ROOT / 'Makefile'}", "--assume-old=tools", "plan", f"PLAY={play}"]
+    done = subprocess.run(command, cwd=checkout, env={"PATH": os.environ["PATH"]}, check=False, start_new_session=True)
+    assert done.returncode == status
+    assert [path.lstat().st_uid for path in checkout.rglob("*")] == [1234] * 4
+    assert (tmp_path / "outside").stat().st_uid == 0
+
+
+def run_tool(directory: Path, command: list[str], programs: dict[str, str], **environment: str):
+    """Run a copy of a script in tools/ on a computer with these shell scripts, and otherwise only basic programs."""
+    shutil.copytree(ROOT / "tools", directory / "tools")
+    (directory / "roles").symlink_to(ROOT / "roles")
+    path = directory / "bin"
+    path.mkdir()
+    for name, script in programs.items():
+        (path / name).write_text(f"#!/bin/sh\n{script}\n")
+        (path / name).chmod(0o755)
+    for name in ("bash", "dirname", "grep", "ln", "mkdir", "readlink", "sed", "uname", "xargs", "echo"):
+        if name not in programs:
+            (path / name).symlink_to(shutil.which(name))
+    environment |= {"PATH": str(path), "HOME": str(directory)}
+    return subprocess.run(command, cwd=directory, env=environment, check=False, capture_output=True, text=True)
+
+
+APT = {"id": "echo 0", "dpkg-query": "false", "apt-get": 'echo "$1" >>asked'}
+
+
+@pytest.mark.parametrize(
+    ("programs", "reason"),
+    [
+        ({}, "needs a system with apt"),
+        ({**APT, "uname": "echo Linux aarch64"}, "machines need Linux on amd64"),
+        ({**APT, "apt-cache": '[ "$2" = mmdebstrap ] || echo "Candidate: 1"'}, "apt sources do not have mmdebstrap."),
+    ],
+)
+def test_up_names_the_container_before_it_installs(tmp_path, programs, reason):
+    done = run_tool(tmp_path, ["tools/setup.sh", "up"], programs)
+    assert (done.returncode, done.stdout) == (1, "")
+    assert reason in done.stderr
+    assert "tools/container.sh up" in done.stderr
+    assert not (tmp_path / "asked").exists() or (tmp_path / "asked").read_text() == "update\n"
+
+
+@pytest.mark.parametrize("ci", ["", "true"])
+@pytest.mark.parametrize("missing", ["", "3.9", "3.13"])
+def test_what_is_left_out_is_named_and_fails_ci(tmp_path, missing, ci):
+    programs = {f"python{version}": "true" for version in ("3.8", "3.9", "3.10", "3.12", "3.13") if version != missing}
+    done = run_tool(tmp_path, ["tools/left_out.sh"], programs, CI=ci)
+    assert done.returncode == bool(missing and ci)
+    assert f"has no Python {missing}\n" in done.stdout if missing else done.stdout == ""
+    assert ("older ansible-core" in done.stdout) == (missing == "3.13")

@@ -196,6 +196,7 @@ PYTHONS = sorted(
         for version in ("3.9", "3.12", "3.13")
         for found in [
             shutil.which(f"python{version}"),
+            *glob.glob(f".cache/pythons/{version}/bin/python3"),  # from tools/find_python.sh
             *glob.glob(os.path.expanduser(f"~/.pyenv/versions/{version}.*/bin/python")),
         ]
         if found and subprocess.run([found, "-c", ""], check=False, capture_output=True).returncode == 0
