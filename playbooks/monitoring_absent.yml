@@ -10,6 +10,12 @@
   strategy: ansible.builtin.linear
   become: true
   tasks:
+    - name: Plan the removal
+      ansible.builtin.import_tasks: tasks/plan_removal.yml
+      vars:
+        removed_components: [cluster_monitoring]
+        removed_packages: [prometheus-node-exporter]
+
     - name: Uninstall monitoring
       ansible.builtin.include_role:
         name: aurora.cluster.cluster_monitoring

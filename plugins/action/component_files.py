@@ -24,8 +24,9 @@ class ActionModule(ComponentAction):
             if answer.get("failed"):
                 return answer
             facts = answer["ansible_facts"]
-        there = (
-            component.to_remove(facts[fact]) if options.get("state") == "absent" else component.to_write(facts[fact])
-        )
+        if options.get("state") != "absent":
+            there = component.to_write(facts[fact])
+        else:
+            there = {"claim": component.claim()} if "paths" in options else component.to_remove(facts[fact])
         result = self._execute_module("aurora.cluster.component_files", {**there, **options}, task_vars=task_vars)
         return {**result, "ansible_facts": facts}

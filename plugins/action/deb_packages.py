@@ -19,6 +19,7 @@ from pathlib import Path
 from ansible import constants
 from ansible.errors import AnsibleActionFail
 from ansible.utils.hashing import checksum, checksum_s
+from ansible_collections.aurora.cluster.plugins.module_utils._ownership import RECORD
 from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Action
 from ansible_collections.aurora.cluster.plugins.plugin_utils._output import progress
 
@@ -183,8 +184,16 @@ class ActionModule(Action):
             else:
                 if replaced := present(given["replaces"], shown):
                     self._remove(replaced, given, task_vars)
+                self._record([package.partition("=")[0] for package in missing], shown)
                 self._install(given, task_vars)
         return result
+
+    def _record(self, names: list[str], shown: str) -> None:
+        """Record the packages that are about to be installed. A package that is there in another version keeps its owner."""
+        if new := sorted({*names} - {*present(names, shown)}):
+            self._shell(
+                f"umask 022 && mkdir -p {RECORD}/packages && cd {RECORD}/packages && touch -- {shlex.join(new)}"
+            )
 
     def _shell(self, line: str) -> str:
         """Run a line of shell, which takes the machine no Python, and return what it says; its errors too where there is a terminal."""

@@ -38,6 +38,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import (
     hosts_of_plays,
     machine_updates,
     machines,
+    ownership,
     plan,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import asked, cluster_problems, machine_problems
@@ -94,6 +95,8 @@ class FilterModule(Filters):
             "_machine_plan": machine_updates.machine_plan,
             "_machine_turns": machine_updates.machine_turns,
             "_machine_step": machines.next_step,
+            "_our_software": ownership.list_software,
+            "_removal_plan": ownership.show_removal,
             "cluster_plan": plan.cluster_plan,
             "plan_hosts": plan.plan_hosts,
             "preloaded": plan.preloaded,

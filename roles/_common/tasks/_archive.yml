@@ -36,7 +36,8 @@
           {{ _common_archive_directory }} already exists and was not created by this collection. Move the directory aside, or set
           {{ _common_component }}_archive_directory to a different path
       when:
-        - _common_unpacked.results[1].stat.isdir | default(false)
+        - _common_unpacked.results[1].stat.exists
+        - _common_unpacked.results[1].stat.lnk_target | default('') is not match(_common_archive_directory | regex_escape ~ '-[0-9a-f]{12}$')
         - not _common_unpacked.results[2].stat.exists
 
     - name: Unpack {{ _common_archive_url | basename }}

@@ -1,9 +1,11 @@
 ---
 - name: "Remove the systemd units for {{ _common_about.title }}"
-  ansible.builtin.file:
-    path: /etc/systemd/system/{{ item }}
+  aurora.cluster.component_files:
+    role: "{{ _common_about.component }}"
     state: absent
-  loop: "{{ _common_units }}"
+    # With their drop-ins.
+    paths: "{{ (_common_units | map('regex_replace', '^', '/etc/systemd/system/') | list)
+      + (_common_about.files | default({}) | select('match', '/etc/systemd/system/') | list) }}"
 
 # systemd keeps a failed unit even without its file, and then reports the machine as degraded.
 - name: "Clear the failed state of {{ _common_about.title }}"

@@ -25,7 +25,7 @@
 
 # Last, because they are what tells the next run that it has to go on here if this one is cut off.
 - name: "Remove the configuration for {{ _common_about.title }}"
-  ansible.builtin.file:
-    path: "{{ item }}"
+  aurora.cluster.component_files:
+    role: "{{ _common_about.component }}"
     state: absent
-  loop: "{{ _common_about.daemons | map(attribute='environment_file') | union([_common_about.settings.path]) }}"
+    paths: "{{ _common_about.daemons | map(attribute='environment_file') | union([_common_about.settings.path]) }}"

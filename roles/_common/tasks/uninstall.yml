@@ -11,7 +11,7 @@
     argv: [find, "{{ item }}", -xdev, -mindepth, "1", -delete]
     removes: "{{ item }}"
   loop: "{{ ansible_facts[_common_fact].directories }}"
-  when: _common_with_data
+  when: _common_with_data and ansible_facts[_common_fact].ownership.deployed
 
 - name: Reload systemd
   ansible.builtin.systemd_service:

@@ -2,33 +2,17 @@
 # After the last component is off the machine. Packages that came because others need them, such as Java, stay.
 - name: Remove the component packages
   ansible.builtin.apt:
-    # mesos-java stays when a cluster goes from clusterd back to Apache's Mesos.
-    name: "{{ _common_installed | selectattr('version', 'defined') | map(attribute='name') | union(['mesos-java']) }}"
+    name: "{{ _common_software.packages }}"
     state: absent
     purge: "{{ _common_with_data }}"
     lock_timeout: 120
+  when: _common_software.packages | length > 0
 
-- name: Remove the unpacked component archives
-  ansible.builtin.shell:
-    cmd: |
-      for place in {{ item | quote }}-*; do
-        [ ! -e "$place/.aurora-cluster-archive" ] || rm -r "$place"
-      done
-      rm {{ item | quote }}
-    removes: "{{ item }}"
-  loop: "{{ _common_installed | selectattr('directory', 'defined') | map(attribute='directory') | unique }}"
-
-- name: Remove the shared files
-  ansible.builtin.file:
-    path: "{{ item }}"
+- name: Remove the unpacked archives and the shared files
+  aurora.cluster.component_files:
     state: absent
-  loop:
-    - /etc/apt/sources.list.d/aurora-cluster.list
-    - "{{ _common_package_directory }}"
-    - "{{ _common_download_directory }}"
-    - /etc/aurora-cluster
-    - /etc/needrestart/conf.d/aurora-cluster.conf
-    # Masks of units that Mesos' package would have started.
-    - /etc/systemd/system/mesos-slave.service
-    - /etc/systemd/system/mesos-agent.service
-    - /etc/systemd/system/mesos-master.service
+    archives: "{{ _common_software.archives }}"
+    masked: "{{ ['mesos-slave.service', 'mesos-agent.service', 'mesos-master.service'] if _common_software.masks else [] }}"
+    # The record of what was installed stays with the data, so that a later run may delete the data.
+    paths: "{{ ['/etc/apt/sources.list.d/aurora-cluster.list', _common_package_directory, _common_download_directory, '/etc/aurora-cluster',
+      '/etc/needrestart/conf.d/aurora-cluster.conf'] + (['/var/lib/aurora-cluster-installed'] if _common_with_data else []) }}"

@@ -11,4 +11,4 @@
   ansible.builtin.systemd_service:
     name: nginx.service
     masked: false
-  when: aurora_scheduler_tls_port | int > 0
+  when: aurora_scheduler_tls_port | int > 0 and ansible_facts['aurora_cluster_aurora_scheduler'].ownership.deployed

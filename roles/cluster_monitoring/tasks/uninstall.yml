@@ -6,13 +6,8 @@
   vars:
     _common_about: "{{ __cluster_monitoring_about }}"
 
-- name: Check whether this role installed the node exporter
-  ansible.builtin.stat:
-    path: "{{ __cluster_monitoring_mark }}"
-  register: __cluster_monitoring_marked
-
 - name: Remove the node exporter
-  when: __cluster_monitoring_marked.stat.exists
+  when: "'prometheus-node-exporter' in ansible_facts['aurora_cluster_cluster_monitoring'].ownership.packages"
   block:
     - name: Remove the package
       ansible.builtin.apt:
@@ -20,7 +15,7 @@
         state: absent
         lock_timeout: 120
 
-    - name: Remove the marker file
-      ansible.builtin.file:
-        path: "{{ __cluster_monitoring_mark }}"
+    - name: Update the record of installed packages
+      aurora.cluster.component_files:
         state: absent
+        paths: []

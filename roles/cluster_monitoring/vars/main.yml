@@ -3,6 +3,7 @@
 __cluster_monitoring_about:
   component: cluster_monitoring
   title: the monitoring services
+  also_installs: [prometheus-node-exporter]
   daemons: "{{ [__cluster_monitoring_exporter, __cluster_monitoring_prometheus]
     + ([__cluster_monitoring_alertmanager] if __cluster_monitoring_sends else []) }}"
   state:

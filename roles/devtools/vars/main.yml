@@ -6,6 +6,7 @@ __devtools_about:
   directories: "{{ {devtools_clusters_file | dirname: {'owner': 'root', 'group': 'root', 'mode': '0755'}} }}"
   files: "{{ {devtools_clusters_file: {'content': lookup('ansible.builtin.template', 'clusters.json.j2'), 'owner': 'root', 'group': 'root', 'mode': '0644',
     'form': 'json'}} }}"
+  links: "{{ ['/usr/local/bin/aurora', '/usr/local/bin/aurora-admin'] if devtools_install_method == 'archive' else [] }}"
   programs: "{{ devtools_install_method | aurora.cluster.programs(devtools_package_name, devtools_package_version, devtools_package_dependencies,
     devtools_archive_directory, devtools_archive_checksum, devtools_archive_url) }}"
 

@@ -14,10 +14,9 @@
   failed_when: __firewall_deleted.rc != 0 and 'No such file or directory' not in __firewall_deleted.stderr ~ __firewall_deleted.msg | default('')
 
 - name: Remove the firewall files
-  ansible.builtin.file:
-    path: "{{ item }}"
+  aurora.cluster.component_files:
     state: absent
-  loop: "{{ [__firewall_rules] + __firewall_units | list }}"
+    paths: "{{ [__firewall_rules] + __firewall_units | list }}"
 
 - name: Reload systemd
   ansible.builtin.systemd_service:

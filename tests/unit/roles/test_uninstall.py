@@ -17,7 +17,8 @@ pytestmark = pytest.mark.ansible
 ROOT = Path(__file__).parents[3]
 
 
-def test_nginx_is_not_left_masked(tmp_path):
+@pytest.mark.parametrize("deployed", [True, False])
+def test_nginx_is_unmasked_where_the_role_has_masked_it(tmp_path, deployed):
     systemctl = tmp_path / "systemctl"
     systemctl.write_text('#!/bin/sh\n[ "$1" != is-enabled ] || echo masked\n')
     systemctl.chmod(0o755)
@@ -31,11 +32,16 @@ def test_nginx_is_not_left_masked(tmp_path):
     groups = {name: {"hosts": {"here": variables}} for name in ("zookeeper", "mesos_master", "aurora_scheduler")}
     (tmp_path / "inventory.yml").write_text(json.dumps(groups))
     role = {"name": "aurora.cluster.aurora_scheduler", "tasks_from": "uninstall"}
-    play = {"hosts": "here", "gather_facts": False, "tasks": [{"ansible.builtin.include_role": role}]}
+    # The header of this file proves that the role has deployed the scheduler here.
+    (tmp_path / "flags").write_text("# Written by Ansible; a change by hand is undone by the next run.\n" * deployed)
+    tasks = [{"ansible.builtin.include_role": role}]
+    files = {"aurora_scheduler_files": {f"{tmp_path}/flags": {"content": ""}}}
+    play = {"hosts": "here", "gather_facts": False, "vars": files, "tasks": tasks}
     (tmp_path / "play.yml").write_text(json.dumps([play]))
     result = run_ansible(
         ["ansible-playbook", "--check", "-i", tmp_path / "inventory.yml", tmp_path / "play.yml"],
         cwd=ROOT,
         env={**os.environ, "ANSIBLE_NOCOLOR": "1", "PATH": f"{tmp_path}:{os.environ['PATH']}"},
     )
-    assert re.search(r"Unmask nginx[.]service\] \*+\nchanged: \[here\]", result.stdout), result.stdout + result.stderr
+    unmasked = bool(re.search(r"Unmask nginx[.]service\] \*+\nchanged: \[here\]", result.stdout))
+    assert (result.returncode, unmasked) == (0, deployed), result.stdout + result.stderr

@@ -146,7 +146,7 @@ def test_the_archive_of_either_layout_is_known(tmp_path):
 def test_units_of_a_component_that_are_not_wanted_any_more(tmp_path, monkeypatch):
     monkeypatch.setattr(look, "UNITS", str(tmp_path))
     for unit in ("aurora-proxy.service", "aurora-scheduler.service", "thermos.service"):
-        (tmp_path / unit).write_bytes(look.OURS)
+        (tmp_path / unit).write_bytes(b"# Written by Ansible; a change by hand is undone by the next run.\n")
     (tmp_path / "mesos-agent.service").write_text("[Unit]\n")  # a person's
     assert look.unwanted_units("aurora_scheduler", ["aurora-scheduler.service"]) == ["aurora-proxy.service"]
     assert look.unwanted_units("mesos_slave", []) == ["thermos.service"]

@@ -1,0 +1,14 @@
+---
+# Shows what is removed of `removed_components`, and what stays because it is the user's. `removed_packages` limits the packages.
+- name: Check what this collection installed
+  aurora.cluster.component_facts:
+    role: "{{ item }}"
+  # Monitoring may be on any machine, because the inventory need not name its machine.
+  loop: "{{ removed_components | select('in', group_names + ['cluster_monitoring']) }}"
+  check_mode: false
+
+- name: Show the plan
+  aurora.cluster.show:
+    lines: "{{ hostvars | aurora.cluster._removal_plan(ansible_play_hosts, removed_components, _common_with_data | default(false),
+      removed_packages | default(none)) }}"
+  run_once: true
