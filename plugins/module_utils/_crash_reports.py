@@ -16,6 +16,7 @@ from types import TracebackType
 
 from ansible.module_utils.ansible_release import __version__ as core
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.aurora.cluster.plugins.module_utils._process import use_system_defaults
 
 COLLECTION = Path(__file__).parents[2]
 # What our code calls the two, wherever it goes through machines or components.
@@ -46,12 +47,13 @@ def described(plugin: str, error: BaseException, machine: str = "", component: s
 
 
 def reported(main: Callable[[], None]) -> Callable[[], None]:
-    """Return a module's main function that reports its crashes."""
+    """Return a module's main function that reports its crashes, and runs with the default umask and PATH."""
 
     @functools.wraps(main)
     def run() -> None:
         try:
-            main()
+            with use_system_defaults():
+                main()
         except Exception as error:
             found = [
                 value for frame, _line in traceback.walk_tb(error.__traceback__) for value in frame.f_locals.values()

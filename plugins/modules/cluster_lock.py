@@ -109,6 +109,8 @@ LOCK = "/run/aurora-cluster/lock"
 def alone(path: str) -> Iterator[TextIO]:
     """Open the note for this process alone. It is emptied and never removed, so that all who open it open the same file."""
     os.makedirs(os.path.dirname(path), mode=0o755, exist_ok=True)
+    # Daemons read files in this directory, and an earlier release may have created it with umask 077.
+    os.chmod(os.path.dirname(path), 0o755)  # noqa: S103
     with open(path, "a+", encoding="utf-8") as stream:
         fcntl.flock(stream, fcntl.LOCK_EX)
         yield stream

@@ -124,7 +124,7 @@ def update(
                 return old, plan, None
             try:
                 if copy:
-                    with open(copy, "wb") as stream:
+                    with open(os.open(copy, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb") as stream:
                         stream.write(old)
                     _make_like(module, copy, path)
                 late = _replace(module, path, lock, old, plan.content, sync_first=not tries)

@@ -20,10 +20,18 @@
     group: root
     extra_opts: [--strip-components=1]
 
+# tar creates directories that the archive does not list with the umask.
+- name: "Open the directories to the daemon's user: {{ _common_place }}"
+  ansible.builtin.shell:
+    cmd: find . -type d -perm "$(printf %o $((0777 & ~$(umask))))" -not -perm 755 -print -exec chmod 755 {} +
+    chdir: "{{ _common_place }}"
+  register: _common_opened
+  changed_when: _common_opened.stdout | length > 0
+
 - name: "Symlink the Mesos daemons into sbin: {{ _common_place }}"
   ansible.builtin.shell:
     cmd: |
-      mkdir -p sbin
+      mkdir -p -m 755 sbin
       for program in mesos-master mesos-agent; do
         [ -e "sbin/$program" ] || ln -s "../bin/$program" sbin
       done

@@ -16,5 +16,6 @@
       - --path={{ aurora_scheduler_log_file_path }}
     creates: "{{ aurora_scheduler_log_file_path }}/CURRENT"
   environment:
+    PATH: /usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin # sudo may leave out sbin
     LIBPROCESS_IP: 127.0.0.1 # else it ends where the machine's own name does not resolve
   when: not __aurora_scheduler_began

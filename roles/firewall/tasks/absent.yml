@@ -9,6 +9,7 @@
 - name: Remove the rules
   ansible.builtin.command:
     argv: [nft, delete, table, inet, aurora_cluster]
+  environment: {PATH: "{{ __firewall_path }}"}
   register: __firewall_deleted
   changed_when: __firewall_deleted.rc == 0
   failed_when: __firewall_deleted.rc != 0 and 'No such file or directory' not in __firewall_deleted.stderr ~ __firewall_deleted.msg | default('')

@@ -21,6 +21,7 @@
 - name: Read the loaded rules
   ansible.builtin.command:
     argv: [nft, list, table, inet, aurora_cluster]
+  environment: {PATH: "{{ __firewall_path }}"}
   register: __firewall_table
   changed_when: false
   failed_when: false # nftables may not be there yet

@@ -1,5 +1,7 @@
 ---
 __firewall_rules: /etc/aurora-cluster/firewall.nft
+# For nft, because sudo may leave out sbin.
+__firewall_path: /usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 __firewall_unit: aurora-cluster-firewall
 # Debian's unit clears all tables when it starts, reloads and stops. The last of its drop-ins, so that none takes away what this one adds.
 __firewall_drop_in: /etc/systemd/system/nftables.service.d/zz-{{ __firewall_unit }}.conf
