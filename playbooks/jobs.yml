@@ -11,7 +11,7 @@
     - name: Fail if jobs_from is not set
       ansible.builtin.fail:
         msg: Nothing has been changed. jobs_from is not set. Specify a directory of job files, for example -e jobs_from=~/jobs.
-      when: not jobs_from | default('')
+      when: "'jobs_from' | aurora.cluster._read | length == 0"
       run_once: true
 
     - name: Fail if the devtools group is empty
@@ -37,17 +37,19 @@
 
     - name: Compare the job files with the cluster and apply the differences
       aurora.cluster.aurora_jobs:
-        src: "{{ jobs_from if jobs_from is sequence and jobs_from is not string else jobs_from.split(',') }}"
+        src: "{{ 'jobs_from' | aurora.cluster._read }}"
         cluster: "{{ __cluster }}"
-        bind: "{{ jobs_bind | default({}) }}"
-        only: "{{ jobs_only | default([]) }}"
-        remove: "{{ jobs_remove | default([]) }}"
-        at_once: "{{ jobs_at_once | default(1) }}"
-        keep_going: "{{ jobs_keep_going | default(false) }}"
-        partly: "{{ jobs_partly | default(false) }}"
-        timeout: "{{ jobs_timeout | default(300) }}"
-        plan_file: "{{ jobs_plan_file | default(omit) }}"
-        user: "{{ jobs_user | default('nobody') }}"
+        bind: "{{ 'jobs_bind' | aurora.cluster._read }}"
+        environment: "{{ 'jobs_environment' | aurora.cluster._read }}"
+        limits: "{{ hostvars | aurora.cluster.setting(groups, 'aurora_scheduler_options') }}"
+        only: "{{ 'jobs_only' | aurora.cluster._read or [] }}"
+        remove: "{{ 'jobs_remove' | aurora.cluster._read }}"
+        at_once: "{{ 'jobs_at_once' | aurora.cluster._read }}"
+        keep_going: "{{ 'jobs_keep_going' | aurora.cluster._read }}"
+        partly: "{{ 'jobs_partly' | aurora.cluster._read }}"
+        timeout: "{{ 'jobs_timeout' | aurora.cluster._read }}"
+        plan_file: "{{ 'jobs_plan_file' | aurora.cluster._read or omit }}"
+        user: "{{ 'jobs_user' | aurora.cluster._read }}"
       register: __jobs
       run_once: true
 
@@ -56,6 +58,6 @@
         msg: aurora.cluster.jobs has pending changes; see the plan above. Failing because jobs_detailed_exitcode is set.
       when:
         - ansible_check_mode
-        - jobs_detailed_exitcode | default(false) | bool
+        - "'jobs_detailed_exitcode' | aurora.cluster._read"
         - __jobs.differs
       run_once: true

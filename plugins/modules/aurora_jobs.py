@@ -19,7 +19,8 @@ options:
   src:
     description:
       - Directories and files on the controller. The job files of a directory are all files that end with C(.aurora), also in its subdirectories.
-        The other files are copied too, because job files may include them.
+        The other files are copied too, and so are files elsewhere that a job file asks for by a relative path.
+      - A job file that is a broken link, or a directory that cannot be read, stops the module before any change.
       - A file that ends with C(.json) is read like C(aurora job create --read-json), but only if it is listed here explicitly.
     type: list
     elements: path
@@ -32,8 +33,22 @@ options:
     description: Values for the variables of all job files, like C(--bind).
     type: dict
     default: {}
+  environment:
+    description: Environment variables for the job files. They get none from the controller.
+    type: dict
+    default: {}
+    version_added: 1.0.0
+  limits:
+    description:
+      - The flags C(max_tasks_per_job) and C(max_update_instance_failures) of Aurora's own scheduler, if they are not the defaults.
+        The scheduler does not report them.
+    type: dict
+    default: {}
+    version_added: 1.0.0
   only:
-    description: Only these jobs, written as C(ROLE), C(ROLE/ENV) or C(ROLE/ENV/NAME). The parts may be shell patterns. All by default.
+    description:
+      - Only these jobs, written as C(ROLE), C(ROLE/ENV) or C(ROLE/ENV/NAME). The parts may be shell patterns. All by default.
+      - The cluster's name may stand in front. A key that matches no job is an error.
     type: list
     elements: str
     default: []
@@ -133,6 +148,12 @@ plan:
       description: Settings that probably do not have the effect that their author expects.
       type: list
       elements: str
+notes:
+  description: Notes on the files, such as environment variables that they asked for and did not get.
+  returned: success
+  type: list
+  elements: str
+  version_added: 1.0.0
 differs:
   description: Whether the plan had jobs or quotas to create, update or remove, or refused ones.
   returned: success
@@ -154,7 +175,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 
 PYTHON = "/usr/bin/python3"  # as the clients begin
-WANTED = "aurora/client/deploy/apply.py"  # in the client's archive
+WANTED = "aurora/client/deploy/isolation.py"  # in the client's archive
 PASSED = ("AURORA_CONFIG_ROOT", "http_proxy", "https_proxy", "no_proxy")
 SECONDS = 5  # until the terminal is told again how far it is
 
@@ -172,7 +193,7 @@ class Client:
                 "Run aurora.cluster.devtools first."
             )
 
-    def run(self, name: str, given: dict, before: list | None = None, cwd: str | None = None) -> object:
+    def run(self, name: str, given: dict, before: list | None = None, cwd: str | None = None) -> dict:
         """Return what a program makes of what it is given. Job files read the same each time, as with `aurora`."""
         settings = {"PYTHONPATH": self.path, "PYTHONHASHSEED": "0"}
         settings.update({word: os.environ[word] for word in PASSED if word in os.environ})
@@ -205,18 +226,16 @@ def as_user(module: AnsibleModule) -> list[str]:
     ]
 
 
-def read(module: AnsibleModule, client: Client, archive: str, files: list[str]) -> object:
+def read(module: AnsibleModule, client: Client, archive: str) -> dict:
     """Return what the job files of an archive say, which an ordinary user unpacks and reads."""
     before, directory = as_user(module), tempfile.mkdtemp(prefix="aurora-jobs-")
     try:
+        copy = shutil.copyfile(archive, os.path.join(directory, "files.tar"))
         if before:
-            shutil.chown(directory, module.params["user"])
-        with open(archive, "rb") as stream:
-            command = [*before, "tar", "--extract", "--file=-", f"--directory={directory}"]
-            module.run_command(command, data=stream.read(), binary_data=True, check_rc=True)
-        given = {name: module.params[name] for name in ("cluster", "bind", "only")}
-        given["bind"] = {name: str(value) for name, value in given["bind"].items()}
-        return client.run("files", {**given, "files": files}, before, directory)
+            for path in (copy, directory):
+                shutil.chown(path, module.params["user"])
+        given = {name: module.params[name] for name in ("cluster", "only")}
+        return client.run("files", {**given, "archive": copy}, before, directory)
     finally:
         shutil.rmtree(directory, ignore_errors=True)
 
@@ -228,6 +247,8 @@ def main() -> None:
             "src": {"type": "list", "elements": "path", "required": True},
             "cluster": {"type": "str", "required": True},
             "bind": {"type": "dict", "default": {}},
+            "environment": {"type": "dict", "default": {}},
+            "limits": {"type": "dict", "default": {}},
             "only": {"type": "list", "elements": "str", "default": []},
             "remove": {"type": "list", "elements": "str", "default": []},
             "at_once": {"type": "int", "default": 1},
@@ -244,13 +265,14 @@ def main() -> None:
     if module.params["at_once"] < 1:
         module.fail_json(msg="Nothing has been changed. at_once (jobs_at_once) must be at least 1.")
     client, step, wanted = Client(module), module.params["step"] or {}, module.params
-    if "archive" in step:
-        found = read(module, client, step["archive"], step["files"])
-        if found["errors"]:
-            module.exit_json(changed=False, errors=found["errors"])
-        given = {name: wanted[name] for name in ("cluster", "only", "remove")}
-        rows = client.run("plan", {**given, "keep": step["keep"], "read": found})
-        module.exit_json(changed=False, plan=rows, others=found["others"], notes=found["notes"], errors=[])
+    if "id" not in step:
+        given = {"keep": step["keep"], **{name: wanted[name] for name in ("cluster", "only", "remove", "limits")}}
+        if "archive" not in step:
+            module.exit_json(changed=False, **client.run("plan", given))
+        found = read(module, client, step["archive"])
+        about = {name: found.pop(name) for name in ("errors", "used", "listed")}
+        planned = {} if about["errors"] else client.run("plan", {**given, "read": found})
+        module.exit_json(changed=False, others=found["others"], **about, **planned)
     given = {name: wanted[name] for name in ("at_once", "keep_going", "timeout")}
     progress = client.run("apply", {**given, "keep": step["keep"], "id": step["id"], "seconds": SECONDS})
     module.exit_json(changed=True, **progress)

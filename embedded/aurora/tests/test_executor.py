@@ -261,7 +261,9 @@ def test_service_that_falls_ill_fails_after_so_many_checks(agent, execute):
     (program.sandbox / ".healthchecksnooze").unlink()
     assert program.wait(50) == 0
     assert agent.states() == ["TASK_STARTING", "TASK_RUNNING", "TASK_FAILED"]
-    assert agent.updates[-1]["message"] == "Failed health check! The health check exited with code 1"
+    reason, _bracket, about = agent.updates[-1]["message"].partition(" (command ")
+    assert reason == "Failed health check! The health check exited with code 1"
+    assert about.endswith(f", run in the directory above the sandbox: {program.sandbox.parent})")
     assert len((program.sandbox / "checks").read_text().split()) == asked + 3
 
 
@@ -269,14 +271,18 @@ def test_health_check_that_takes_too_long_is_a_failed_one(agent, execute):
     mark = f"sleep 300.{uuid.uuid4().int % 10**9}"
     live = {"name": "live", "cmdline": "sleep 60"}
     assert execute(live, health_check_config=checks(timeout=0.2, shell=shell(mark))).wait(50) == 0
-    assert agent.updates[-1]["message"] == "Failed health check! The health check timed out after 0.2 s"
+    assert agent.updates[-1]["message"].startswith(
+        f"Failed health check! The health check timed out after 0.2 s (command {mark!r}"
+    )
     assert named(mark) == []
 
 
 def test_health_check_that_cannot_run_is_a_failed_one(agent, execute):
     live = {"name": "live", "cmdline": "sleep 60"}
     assert execute(live, health_check_config=checks(shell=shell("true \0"))).wait(50) == 0
-    assert agent.updates[-1]["message"] == "Failed health check! Cannot run the health check: embedded null byte"
+    assert agent.updates[-1]["message"].startswith(
+        "Failed health check! Cannot run the health check: embedded null byte ("
+    )
 
 
 def test_process_is_not_taken_for_its_health_check(agent, execute):

@@ -26,7 +26,7 @@ GOOD, BAD = None, "it is ill"
         (
             {"min_consecutive_successes": 2, "max_consecutive_failures": 1},
             [GOOD, BAD, GOOD, BAD, GOOD, BAD],
-            "Failed health check! Not enough successful health checks in time.",
+            "Failed health check! Not enough successful health checks in time. Last failure: it is ill",
         ),
     ],
 )

@@ -86,6 +86,23 @@ def test_portmap_that_goes_in_circles_names_no_port():
     assert read({"task": {"processes": [ONE]}, "announce": {"portmap": {"a": "b", "b": "a"}}}).ports == {}
 
 
+def test_a_job_from_an_old_backup_keeps_its_behaviour(config):
+    from ansible_collections.aurora.cluster.plugins.module_utils._jobs import saved
+    from aurora.client.job_files import same
+
+    old = describe({"task": {"processes": [ONE]}})
+    old["task"]["job"] = {"role": "www-data", "environment": "prod", "name": "a"}
+    for stored, former in ((old["task"], True), (configs.accept(old["task"]), False)):
+        backup = {"tasks": {"t": {"status": "RUNNING", "assignedTask": {**old, "task": {**stored, "isService": True}}}}}
+        imported = saved.read(json.dumps(backup).encode()).jobs[0].description["taskConfig"]
+        for data in (
+            json.dumps({**old, "task": configs.accept(imported)}).encode(),
+            wire.pack_structure("AssignedTask", {**old, "task": imported}),
+        ):
+            assert job.read(data, "a").former is former
+        assert same.means(imported["executorConfig"]["data"], stored["executorConfig"]["data"])
+
+
 def test_task_of_the_embedded_scheduler_is_json():
     """One that a former release stored has no lifecycle. Later ones do all as with Aurora's own scheduler."""
     assigned = describe({"task": {"processes": [ONE]}})

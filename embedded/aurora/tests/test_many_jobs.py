@@ -23,7 +23,7 @@ def service(name, **more):
 
 @pytest.fixture
 def many(run, config, tmp_path, monkeypatch):  # noqa: F811
-    from aurora.client.deploy import apply, files, plan
+    from aurora.client.deploy import apply, files, one_file, plan
 
     monkeypatch.setattr(apply, "STEADY", 0)
 
@@ -34,7 +34,7 @@ def many(run, config, tmp_path, monkeypatch):  # noqa: F811
             self.texts, self.bind, self.only, self.remove, self.kept = {}, {}, [], [], None
 
         def read(self):
-            found = files.Files("example", [*self.bind.items()], self.only)
+            found = files.Files(one_file.Request("example", [*self.bind.items()], self.only, {}))
             for name, text in self.texts.items():
                 (tmp_path / name).write_text(text)
             for name in self.texts:

@@ -102,6 +102,19 @@ def test_what_both_pythons_can_mean_is_what_it_was(job_file, expression, text):
     assert data(made)["task"]["processes"][0]["cmdline"] == text
 
 
+@pytest.mark.parametrize("other_line", ["name = 'shop'", "name = f'shop'", "count: int = 1"])
+def test_another_line_does_not_change_a_division(job_file, other_line):
+    lines = (
+        "half = 8\nhalf /= 2\nassert repr((1024 / 2, half, range(4 / 2), round(4.0) / 2)) == '(512, 4, [0, 1], 2.0)'"
+    )
+    assert job_file(f"{other_line}\n{lines}\n{job()}")
+
+
+def test_a_line_that_changes_seeded_numbers_is_named(job_file, capsys):
+    assert job_file(f"import random\nrandom.seed(7)\nname = f'shop'\n{job()}")
+    assert "line 3 needs Python 3, so a seed for `random` gives the numbers of Python 3" in capsys.readouterr().err
+
+
 def test_view_in_a_text_is_refused(job_file):
     with pytest.raises(job_file.error, match=r"a string contains 'dict_keys\(\[': convert the value with list"):
         job_file(job(task=TASK.replace("'true'", "'echo %s' % {'a': 1}.keys()")))

@@ -10,11 +10,13 @@ from __future__ import annotations
 import collections
 import datetime
 import gzip
+import io
 import json
 import zlib
 from typing import NamedTuple
 
 from ansible_collections.aurora.cluster.plugins.module_utils._aurora_api import wire
+from ansible_collections.aurora.cluster.plugins.module_utils._text_file import MARKS, decode
 
 # What a task is that is meant to run. One that is RESTARTING and the like is about to be replaced by another of the same kind.
 WANTED = (
@@ -30,6 +32,17 @@ WANTED = (
 )
 AMOUNTS = ("numCpus", "ramMb", "diskMb")  # which had fields of their own until 0.19
 NONE = "is truncated or is not an Aurora scheduler backup"
+# Format -> (position, the bytes there).
+PACKED = {
+    "tar": (257, b"ustar"),
+    "zip": (0, b"PK\x03\x04"),
+    "bzip2": (0, b"BZh"),
+    "xz": (0, b"\xfd7zXZ"),
+    "zstd": (0, b"\x28\xb5\x2f\xfd"),
+    "7z": (0, b"7z\xbc\xaf"),
+    "gzip": (0, b"\x1f\x8b"),
+}
+LARGEST = 256 * 2**20  # bytes that gzip data may unpack to
 
 
 class NoBackup(ValueError):
@@ -68,13 +81,23 @@ def path_of(key: dict) -> str:
 
 
 def _unpacked(data: bytes) -> bytes:
-    """Return what was packed with gzip, as people do to copy a backup."""
-    if not data.startswith(b"\x1f\x8b"):
-        return data
-    try:
-        return gzip.decompress(data)
-    except (OSError, EOFError, zlib.error) as error:
-        raise NoBackup(f"{NONE} (corrupt gzip data: {error})") from None
+    """Return a backup as the scheduler wrote it. People pack it to copy it, and editors save JSON with a byte-order mark."""
+    if data.startswith(b"\x1f\x8b"):
+        try:
+            data = gzip.GzipFile(fileobj=io.BytesIO(data)).read(LARGEST + 1)
+        except (OSError, EOFError, zlib.error) as error:
+            raise NoBackup(f"{NONE} (corrupt gzip data: {error})") from None
+        if len(data) > LARGEST:
+            raise NoBackup(f"unpacks to more than {LARGEST // 2**20} MB. Unpack it with gunzip first")
+    for name, (position, mark) in PACKED.items():
+        if data.startswith(mark, position):
+            raise NoBackup(f"is packed with {name}. Unpack it, and specify the file scheduler-backup-DATE from it")
+    if data.startswith(tuple(mark for mark, _name in MARKS)) or data.lstrip()[:1] == b"{":
+        try:
+            return decode(data).lstrip().encode()
+        except ValueError as error:
+            raise NoBackup(f"{NONE} ({error})") from None
+    return data
 
 
 def _tables(data: bytes) -> dict:
@@ -86,7 +109,7 @@ def _tables(data: bytes) -> dict:
                 {**task, "assignedTask": {**task["assignedTask"], "task": _fitting(task["assignedTask"]["task"])}}
                 for task in found["tasks"].values()
             ]
-        except (AttributeError, LookupError, TypeError, ValueError) as error:
+        except (AttributeError, LookupError, TypeError, ValueError, RecursionError) as error:
             raise NoBackup(f"{NONE} ({error!r})") from None
         return {"tasks": tasks}
     try:
@@ -121,9 +144,19 @@ def _current(tables: dict) -> dict:
     return tables
 
 
+def _mark_as_former(executor: dict) -> dict:
+    """Tell the executor that the job is from release 0.3 or older, so that it behaves as before until its next update."""
+    try:
+        return {**executor, "data": json.dumps({**json.loads(executor["data"]), "former_behaviour": True})}
+    except (KeyError, TypeError, ValueError):
+        return executor
+
+
 def _fitting(config: dict) -> dict:
     """Return a configuration of the embedded scheduler with what Aurora's own takes, which ends a task at once that may fail 0 times."""
     fits = {name: value for name, value in wire.fitting("TaskConfig", config).items() if value is not None}
+    if not config.get("asAurora") and "executorConfig" in fits:
+        fits["executorConfig"] = _mark_as_former(fits["executorConfig"])
     return {**fits, "maxTaskFailures": fits.get("maxTaskFailures") or 1}
 
 
@@ -169,7 +202,8 @@ def _quotas_of_preferred(jobs: list[Job]) -> dict[str, list[dict]]:
 def read(data: bytes) -> Saved:
     """Return what is in a backup. Raises NoBackup."""
     remarks: list[str] = []
-    tables = _tables(_unpacked(data))
+    data = _unpacked(data)
+    tables = _tables(data)
     crons = [row["jobConfiguration"] for row in tables.get("cronJobs", [])]
     jobs = [Job(path_of(cron["key"]), cron, [*range(cron["instanceCount"])]) for cron in crons]
     scheduled, tasks = {job.path for job in jobs}, collections.defaultdict(list)

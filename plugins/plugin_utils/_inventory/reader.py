@@ -7,11 +7,13 @@ A variable's spec is in its role's argument specs or in _preflight/variables.yml
 
 from __future__ import annotations
 
+import contextlib
 import datetime
 from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ansible.errors import AnsibleError
+from ansible.module_utils.common.validation import check_type_dict
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import Known, effective_value, load_roles
@@ -40,10 +42,10 @@ def _remove_tags(value: Any) -> Any:
     return int(value) if isinstance(value, int) else float(value) if isinstance(value, float) else value
 
 
-def _split_list(value: Any) -> list[Any]:
+def split_list(value: Any) -> list[Any]:
     """Return the items of a list, or of a text with commas, without blanks around them and without empty items."""
     if isinstance(value, (list, tuple)):
-        items = [one for item in value for one in (_split_list(item) if isinstance(item, (list, tuple)) else [item])]
+        items = [one for item in value for one in (split_list(item) if isinstance(item, (list, tuple)) else [item])]
     else:
         items = value.split(",") if isinstance(value, str) else [value]
     items = [item.strip() if isinstance(item, str) else item for item in items]
@@ -59,7 +61,10 @@ def _find_spec(name: str, known: Known) -> Spec:
 def _tidy(value: Any, spec: Spec) -> Any:
     """Return a value in the shape that its spec describes, if the user has chosen another valid spelling."""
     if spec.get("commas"):
-        return _split_list(value)
+        return split_list(value)
+    if spec.get("text") and isinstance(value, str):  # -e jobs_bind=version=1.1
+        with contextlib.suppress(TypeError):
+            return check_type_dict(value) if value.strip() else {}
     if spec.get("type") == "bool" and isinstance(value, str):
         value = value.strip()
     # A pipeline writes -e reset_data=$WIPE.

@@ -80,6 +80,7 @@ def notes(config: Config) -> str | None:
 ELSEWHERE = {"cluster", "role", "environment", "name", "instances", "service", "max_task_failures", "constraints"}
 ELSEWHERE |= {"production", "tier", "priority", "partition_policy", "sla_policy", "task_links", "metadata"}
 ELSEWHERE |= {"contact", "cron_schedule", "cron_collision_policy", "enable_hooks", "executor_config", "update_config"}
+ELSEWHERE |= {"former_behaviour"}  # like AS_AURORA, no reason to replace a task
 PROCESS: Config = {"daemon": False, "ephemeral": False, "final": False, "max_failures": 1, "min_duration": 5}
 PROCESS["resources"] = {"gpu": 0}
 TASK = {"finalization_wait": 30, "max_failures": 1, "max_concurrency": 0}

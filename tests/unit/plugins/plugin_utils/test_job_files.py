@@ -3,6 +3,8 @@
 
 from __future__ import annotations
 
+import os
+import subprocess
 import tarfile
 
 import pytest
@@ -23,27 +25,90 @@ def jobs(tmp_path):
     return tmp_path / "jobs"
 
 
-def test_a_directory_goes_as_a_whole(jobs):
-    top, found, files = job_files.collect([str(jobs)])
-    assert (top, found) == (str(jobs), [f"{jobs}/web.aurora", f"{jobs}/more/db.AURORA"])
-    assert files == [f"{jobs}/more/db.AURORA", f"{jobs}/more/words.txt", f"{jobs}/web.aurora"]
+def unpack(bundle, tmp_path):
+    """Return tmp_path as the machine has it."""
+    bundle.pack(f"{tmp_path}/files.tar", {})
+    (tmp_path / "machine").mkdir()
+    subprocess.run(["tar", "-xf", "../files.tar"], cwd=tmp_path / "machine", check=True)
+    return tmp_path / f"machine/root{tmp_path}"
+
+
+def test_a_directory_goes_without_its_hidden_files(jobs, tmp_path):
+    (jobs / ".#web.aurora").symlink_to("ann@laptop.1234")
+    (jobs / ".env").write_text("secret")
+    bundle = job_files.collect([str(jobs), ""])
+    assert (bundle.top, [*bundle.jobs]) == (str(jobs), [f"{jobs}/web.aurora", f"{jobs}/more/db.AURORA"])
+    there = unpack(bundle, tmp_path)
+    assert (there / "jobs/again/more/words.txt").resolve() == there / "jobs/more/words.txt"
+    assert (os.listdir(there), os.listdir(there / "jobs/.git"), (there / "jobs/.env").stat().st_size) == (
+        ["jobs"],
+        [],
+        0,
+    )
 
 
 def test_a_file_brings_what_it_includes(jobs, tmp_path):
     (jobs / "web.aurora").write_text("include('more/words.txt')\ninclude( \"../base.py\" )\n", encoding="utf-16")
-    top, found, files = job_files.collect([f"{jobs}/web.aurora"])
-    assert (top, found) == (str(tmp_path), [f"{jobs}/web.aurora"])
-    assert files == [f"{tmp_path}/base.py", f"{jobs}/more/words.txt", f"{jobs}/web.aurora"]
-    job_files.pack(f"{tmp_path}/files.tar", top, files)
+    job_files.collect([f"{jobs}/web.aurora"]).pack(f"{tmp_path}/files.tar", {})
     with tarfile.open(f"{tmp_path}/files.tar") as tar:
-        members = {member.name: (member.mode, member.uid) for member in tar}
-    assert members == dict.fromkeys(["base.py", "jobs/more/words.txt", "jobs/web.aurora"], (0o644, 0))
+        members = {member.name.removeprefix(f"root{tmp_path}/") for member in tar if member.isfile()}
+    assert members == {"manifest.json", "base.py", "jobs/more/words.txt", "jobs/web.aurora"}
+
+
+@pytest.mark.parametrize("name", ["api.aurora", "api", "v1.2", "api.json"])
+@pytest.mark.parametrize("loop", [False, True])
+def test_a_broken_link_is_not_taken_for_absent(jobs, name, loop):
+    (jobs / name).symlink_to(name if loop else "../vendor/api")
+    for source in (jobs, jobs / name):
+        with pytest.raises(job_files.NoJobFiles, match=f"jobs/{name} is a link to nothing"):
+            job_files.collect([str(source)])
+
+
+def test_another_broken_link_is_only_doubtful(jobs):
+    (jobs / "README.md").symlink_to("nowhere")
+    assert "README.md is a link to nothing" in job_files.collect([str(jobs)]).doubtful[0]
+
+
+def test_a_submodule_that_is_not_checked_out_is_not_empty(jobs, tmp_path):
+    (jobs / "api").mkdir()
+    job_files.collect([str(jobs)])
+    (tmp_path / ".gitmodules").write_text('[submodule "api"]\n\tpath = jobs/api\n')
+    with pytest.raises(job_files.NoJobFiles, match="jobs/api is a git submodule that is not checked out"):
+        job_files.collect([str(jobs)])
+
+
+def test_an_unreadable_directory_is_not_empty(jobs, monkeypatch):
+    def list_directory(path, original=os.listdir):  # permissions do not hold for root
+        if path.endswith("/more"):
+            raise PermissionError(13, "Permission denied", path)
+        return original(path)
+
+    monkeypatch.setattr(os, "listdir", list_directory)
+    with pytest.raises(PermissionError, match="jobs/more"):
+        job_files.collect([str(jobs)])
+
+
+@pytest.mark.parametrize(("megabytes", "said"), [(11, "larger than 10 MB"), (101, "exceed the limit of 100 MB")])
+def test_limits_hold_for_files_and_directories(jobs, megabytes, said):
+    os.truncate(jobs / "web.aurora", megabytes * 2**20)
+    for source in (jobs, jobs / "web.aurora"):
+        with pytest.raises(job_files.NoJobFiles, match=said):
+            job_files.collect([str(source)])
+
+
+def test_directories_have_a_limit_of_levels(jobs):
+    (jobs / ("d/" * 300)).mkdir(parents=True)
+    job_files.collect([str(jobs)])
+    (jobs / ("d/" * 301)).mkdir()
+    with pytest.raises(job_files.NoJobFiles, match="more than 300 levels"):
+        job_files.collect([str(jobs)])
 
 
 @pytest.mark.parametrize(
     ("sources", "said"),
     [
         ([], "no job files specified"),
+        ([""], "no job files specified"),
         (["nowhere"], "/nowhere not found on the controller"),
         (["."], "contains no .aurora files"),
     ],

@@ -52,7 +52,7 @@ def instance_of(task: Task) -> int:
 
 
 def last_event(task: Task) -> dict[str, Any]:
-    return max(task.get("taskEvents") or [{}], key=lambda event: event.get("timestamp", 0))
+    return max(reversed(task.get("taskEvents") or [{}]), key=lambda event: event.get("timestamp", 0))
 
 
 class Command:

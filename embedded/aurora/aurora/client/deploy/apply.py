@@ -13,28 +13,46 @@ from typing import Any
 
 from ...common.states import TERMINAL
 from ..client import Api, words
-from ..commands.command import ACTIVE, last_event
+from ..commands.command import ACTIVE, instance_of, last_event
 from ..commands.updates import CLIENT_ID, ENDS, PAUSED
 from ..exit_codes import NETWORK, TIMEOUT, Exit
 from ..job_files import same
-from .plan import by_job, finish, key_of, refusal, write
+from .plan import by_job, finish, key_of, path_of, refusal, write
 
 WAITING, GOING, DONE, FAILED, LEFT_OUT = "waiting", "going", "done", "failed", "left out"
-ORDER = {"create": 1, "update": 2, "remove": 3}
+ORDER = {"create": 1, "update": 2, "remove": 4}
+RAISE_QUOTA, GROW, LOWER_QUOTA = 0, 3, 5
 AWAY = (NETWORK, TIMEOUT)  # what a command ends with when nobody leads
 STEADY = 5  # seconds that new tasks must have run: some fail as soon as they have begun
 PAUSE = 1
 Plain = dict[str, Any]
 
 
-def turn_of(step: Plain) -> int:
-    """Return when a step has its turn: quotas, against which jobs are counted, then new jobs, updates and removals."""
-    return 0 if step["kind"] == "quota" else ORDER[step["state"]]
+def turn_of(step: Plain, at: Plain) -> int:
+    """Return when a step has its turn. Quotas rise first and fall last. Updates that need more of a quota follow the others."""
+    if step["kind"] == "quota":
+        return LOWER_QUOTA if step.get("lowers") and ("first" not in step or "raised" in at) else RAISE_QUOTA
+    return GROW if step.get("grows") else ORDER[step["state"]]
+
+
+def describe_failure(tasks: list[Plain], since: int = 0) -> str:
+    """Return the state and the message of the latest failed task. The scheduler has usually replaced it already."""
+    failed = [task for task in tasks if task["status"] in ("FAILED", "LOST")]
+    task = max(failed, key=lambda task: last_event(task).get("timestamp", 0), default=None)
+    if not task or last_event(task).get("timestamp", 0) < since:
+        return ""
+    host, why = task["assignedTask"].get("slaveHost"), last_event(task).get("message") or "no reason given"
+    return f"instance {instance_of(task)} {task['status']}{f' on {host}' if host else ''}: {why}"
+
+
+def join_reasons(*reasons: str) -> str:
+    """Return one reason on each line. The table of results shows only the first line."""
+    return "\n  ".join(filter(None, reasons))
 
 
 def trouble(tasks: dict[int, Plain]) -> str:
     """Return what keeps the instances from running."""
-    bad = {i: task for i, task in tasks.items() if task["status"] not in ("RUNNING", "FINISHED", "KILLED")}
+    bad = {i: task for i, task in tasks.items() if task["status"] not in ("RUNNING", *TERMINAL)}
     said = {
         f"instance {i} is {t['status']}: {last_event(t).get('message') or 'no reason given'}" for i, t in bad.items()
     }
@@ -65,9 +83,7 @@ class Carrier:
         step = self.steps[name]
         try:
             if step["kind"] == "quota":
-                resources = [{amount: value} for amount, value in step["amounts"].items()]
-                self.api.call("setQuota", ownerRole=step["key"], quota={"resources": resources})
-                self.mark(name, DONE, "set")
+                self.set_quota(name, step)
             elif step["state"] == "remove":
                 self.end(name, step)
             elif step["kind"] == "cron":
@@ -83,6 +99,16 @@ class Carrier:
                 raise
             self.mark(name, FAILED, str(error))
 
+    def set_quota(self, name: str, step: Plain) -> None:
+        """Set a quota. If some amounts rise and others fall, the step has two turns."""
+        halfway = "first" in step and "raised" not in self.progress[name]
+        resources = [{amount: value} for amount, value in step["first" if halfway else "amounts"].items()]
+        self.api.call("setQuota", ownerRole=step["key"], quota={"resources": resources})
+        if halfway:
+            self.mark(name, WAITING, "raised", raised=True)
+        else:
+            self.mark(name, DONE, "set")
+
     def create(self, step: Plain) -> None:
         try:
             self.api.call("createJob", description=step["description"])
@@ -96,8 +122,6 @@ class Carrier:
     def end(self, name: str, step: Plain) -> None:
         if step["kind"] == "cron":
             self.api.call("descheduleCronJob", job=key_of(step["key"]))
-            self.mark(name, DONE, "descheduled")
-            return
         self.api.call("killTasks", job=key_of(step["key"]), message="not defined in any job file")
         self.mark(name, GOING, "killing tasks")
 
@@ -105,11 +129,14 @@ class Carrier:
         if "update" in step:  # somebody has begun it before
             self.mark(name, GOING, "in progress", update=step["update"])
             return
+        self.start_update(name, step)
+
+    def start_update(self, name: str, step: Plain, unchanged: str = "") -> None:
         ours = {"key": CLIENT_ID, "value": f"{self.given['id']} {name}"}
         response = self.api.request("startJobUpdate", request={**step["request"], "metadata": [ours]}, message="")
         found = self.api.content(response)
         if "key" not in found and response.get("responseCode") == "OK":
-            self.mark(name, DONE, words(response) or "unchanged")
+            self.mark(name, DONE, unchanged or words(response) or "unchanged")
         elif "key" in found and ours in (found.get("updateSummary") or {}).get("metadata", []):
             self.mark(name, GOING, "started", update=found["key"])
         else:
@@ -123,19 +150,27 @@ class Carrier:
             return
         updates = [name for name in going if "update" in self.progress[name]]
         keys = [key_of(self.steps[name]["key"]) for name in going]
-        tasks = by_job(self.api.call("getTasksWithoutConfigs", query={"jobKeys": keys}).get("tasks", []))
+        found = dict[str, list[Plain]]()
+        for task in self.api.call("getTasksWithoutConfigs", query={"jobKeys": keys}).get("tasks", []):
+            found.setdefault(path_of(task["assignedTask"]["task"]["job"]), []).append(task)
         for name in going:
-            mine = tasks.get(self.steps[name]["key"], {})
-            if name in updates:
-                self.watch_update(name, mine)
-            elif self.steps[name]["state"] == "remove":
+            step = self.steps[name]
+            old = {*step.get("old", [])}
+            tasks = [task for task in found.get(step["key"], []) if task["assignedTask"]["taskId"] not in old]
+            mine = by_job(tasks).get(step["key"], {})
+            if step["state"] == "remove":
                 left = [i for i, task in mine.items() if task["status"] in ACTIVE]
+                done = "descheduled" if step["kind"] == "cron" else "killed"
                 self.mark(
-                    name, GOING if left else DONE, f"{len(left)} tasks left" if left else "killed", 1 / (1 + len(left))
+                    name, GOING if left else DONE, f"{len(left)} tasks left" if left else done, 1 / (1 + len(left))
                 )
             else:
-                self.watch_new(name, mine)
+                count = (step.get("request") or step["description"])["instanceCount"]
+                mine = {i: task for i, task in mine.items() if i < count}
+                (self.watch_update if name in updates else self.watch_new)(name, mine)
             self.expire(name, mine)
+            if (at := self.progress[name])["status"] == FAILED and step["state"] != "remove":
+                at["said"] = join_reasons(at["said"], describe_failure(tasks, at.get("began", 0)))
 
     def watch_new(self, name: str, tasks: dict[int, Plain]) -> None:
         """A new job is done when all its tasks have run for a moment, or have finished."""
@@ -145,8 +180,15 @@ class Carrier:
         at = self.progress[name]
         if ids != at.get("ids"):
             at.update(ids=ids, steady=time.time())
-        if not tasks or (ended and len(ended) + len(settled) == len(tasks)):
-            self.mark(name, FAILED, trouble(ended) or "the job was killed by someone else")
+        count = self.steps[name]["description"]["instanceCount"]
+        missing = not tasks or (self.steps[name]["kind"] == "service" and len(tasks) < count)  # killed while pending
+        if missing or (ended and len(ended) + len(settled) == len(tasks)):
+            failed = sum(task["status"] != "KILLED" for task in ended.values())
+            self.mark(
+                name,
+                FAILED,
+                f"{failed} of {count} instances failed" if failed else "the job was killed by someone else",
+            )
         elif len(settled) == len(tasks):
             finished = all(task["status"] == "FINISHED" for task in tasks.values())
             if finished or time.time() - at["steady"] >= STEADY:
@@ -163,12 +205,19 @@ class Carrier:
             return
         status, events = details["update"]["summary"]["state"]["status"], details.get("instanceEvents") or []
         changed = {event["instanceId"] for event in events if event["action"] == "INSTANCE_UPDATED"}
+        self.progress[name]["began"] = details["update"]["summary"]["state"].get("createdTimestampMs", 0)
         if status == "ROLLED_FORWARD":
-            self.mark(name, DONE, f"updated, {len(changed)} instance{'s' * (len(changed) != 1)}")
+            said = f"updated, {len(changed)} instance{'s' * (len(changed) != 1)}"
+            if key == self.steps[name].get(
+                "update"
+            ):  # an earlier run's update may have had another number of instances
+                self.start_update(name, self.steps[name], said)
+            else:
+                self.mark(name, DONE, said)
         elif status in ENDS:
             messages = [event["message"] for event in details["updateEvents"] if event.get("message")]
-            why = "; ".join(filter(None, [*messages, trouble(tasks)]))
-            self.mark(name, FAILED, f"{status}{why and ': '}{why}")
+            why = "; ".join(messages)
+            self.mark(name, FAILED, join_reasons(f"{status}{why and ': '}{why}", trouble(tasks)))
         else:
             said = f"{status.lower().replace('_', ' ')}, {len(changed)} of {len(tasks)} instances updated"
             self.mark(name, GOING, said, len(events) + len(details["updateEvents"]))
@@ -184,13 +233,16 @@ class Carrier:
         limit = self.given["timeout"] + settings.get("minWaitInInstanceRunningMs", 0) / 1000
         moved = max(other["since"] for other in self.progress.values() if "since" in other)
         if time.time() - moved > limit:
-            self.mark(name, FAILED, f"no progress for {limit:.0f} s ({at['said']}). {self.reasons(name, tasks)}")
+            self.mark(
+                name, FAILED, join_reasons(f"no progress for {limit:.0f} s ({at['said']})", self.reasons(name, tasks))
+            )
 
     def reasons(self, name: str, tasks: dict[int, Plain]) -> str:
         """Return why tasks wait, as the scheduler says it, or else what became of them."""
         query = {"jobKeys": [key_of(self.steps[name]["key"])]}
         found = self.api.call("getPendingReason", query=query).get("reasons", [])
-        return "; ".join(sorted({row["reason"] for row in found if row.get("reason")})) or trouble(tasks)
+        pending = "; ".join(sorted({row["reason"] for row in found if row.get("reason")}))
+        return f"PENDING: {pending}" if pending else trouble(tasks)
 
     # --- the whole ---------------------------------------------------------------------------------------------------
 
@@ -203,10 +255,12 @@ class Carrier:
         left = self.named(WAITING) + self.named(GOING)
         if not left:
             return False
-        now = min(turn_of(self.steps[name]) for name in left)
+        now = min(turn_of(self.steps[name], self.progress[name]) for name in left)
         for name in self.named(WAITING):
-            rolling = self.steps[name]["state"] == "update" and self.steps[name]["kind"] != "cron"
-            if turn_of(self.steps[name]) != now or (rolling and len(self.named(GOING)) >= self.given["at_once"]):
+            rolling = self.steps[name]["state"] == "update" and self.steps[name]["kind"] == "service"
+            if turn_of(self.steps[name], self.progress[name]) != now or (
+                rolling and len(self.named(GOING)) >= self.given["at_once"]
+            ):
                 continue
             self.begin(name)
             if time.time() > end or (self.progress[name]["status"] == FAILED and not self.given["keep_going"]):

@@ -28,9 +28,10 @@ class Seen(NamedTuple):
 
     active: dict[str, dict[int, Config]]  # the configuration of each instance
     ended: dict[str, dict[int, Config]]  # of jobs that have ended by themselves
-    failed: set[str]  # those of them that did not succeed
+    failed: dict[str, set[int]]  # their instances that did not succeed
     crons: dict[str, Config]
     updates: dict[str, Config]  # those under way: {"user", "config", "key"}
+    ending: set[str]  # jobs of which all tasks are being killed
 
 
 class Row(NamedTuple):
@@ -63,7 +64,15 @@ def changed(old: list[str], new: list[str]) -> str:
     return "\n".join(line for line in found if not line.startswith("@@"))
 
 
+def describe_lock(update: Config) -> str:
+    return (
+        f"an update, started by {update['user']}, is in progress: wait for it to finish, or run `aurora update abort`"
+    )
+
+
 def cron(key: str, wanted: Wanted, seen: Seen) -> Row:
+    if key in seen.updates:
+        return Row(key, "cron", REFUSED, describe_lock(seen.updates[key]))
     if key not in seen.crons:
         if key in seen.active:
             return Row(
@@ -95,14 +104,18 @@ def job(key: str, wanted: Wanted, seen: Seen) -> Row:
             return Row(key, kind, UPDATE, f"update already in progress, started by {update['user']}")
         other = f"a different update, started by {update['user']}, is in progress"
         return Row(key, kind, REFUSED, f"{other}: wait for it to finish, or run `aurora update abort`")
+    if key in seen.ending:
+        return Row(key, kind, REFUSED, "its tasks are being killed: run this again when they have ended")
     if not running:
-        ended = seen.ended.get(key, {})
-        if kind == "job" and ended and all(frozen(config) == new for config in ended.values()):
-            return Row(key, kind, SAME, "already ran and failed" if key in seen.failed else "already finished")
+        ended = [config for i, config in seen.ended.get(key, {}).items() if i < count]
+        if kind == "job" and ended and all(frozen(config) == new for config in ended):
+            failed = any(i < count for i in seen.failed.get(key, ()))
+            fewer = f" with {len(ended)} of the {count} instances" if len(ended) < count else ""
+            return Row(key, kind, SAME, ("already ran and failed" if failed else "already finished") + fewer)
         return Row(key, kind, CREATE, "previously ran with different settings" if ended else "")
     more, less = {*range(count)} - {*running}, {i for i in running if i >= count}
     if kind == "job":
-        if outdated:
+        if outdated := {i: config for i, config in running.items() if frozen(config) != new}:
             why = "already running with different settings, but only services can be updated. Wait for the job to finish, or kill it"
             return Row(key, kind, REFUSED, why, differences(outdated, wanted.config))
         return Row(key, kind, SAME)
@@ -121,8 +134,8 @@ def differences(old: dict[int, Config], new: Config) -> str:
     return "\n".join(known)
 
 
-def plan(wanted: dict[str, Wanted], seen: Seen, only: list[str], remove: list[str]) -> list[Row]:
-    """Return a row for each job of the files, and for each that the cluster has besides."""
+def plan(wanted: dict[str, Wanted], seen: Seen, only: list[str], remove: list[str], unread: list[str]) -> list[Row]:
+    """Return a row for each job of the files, and for each that the cluster has besides. unread are patterns for JSON jobs."""
     rows = []
     for key, one in sorted(wanted.items()):
         kind = kind_of(one.description)
@@ -135,8 +148,12 @@ def plan(wanted: dict[str, Wanted], seen: Seen, only: list[str], remove: list[st
             kind = "cron" if key in seen.crons else "job"
             if kind == "job" and any(config.get("isService") for config in seen.active[key].values()):
                 kind = "service"
-            ends = within(key, remove)
-            rows.append(Row(key, kind, REMOVE if ends else LEFT, "not in any job file"))
+            if within(key, unread):
+                rows.append(Row(key, kind, LEFT, "may be in a JSON file that was not read"))
+            elif within(key, remove) and key in seen.updates:
+                rows.append(Row(key, kind, REFUSED, f"cannot be removed: {describe_lock(seen.updates[key])}"))
+            else:
+                rows.append(Row(key, kind, REMOVE if within(key, remove) else LEFT, "not in any job file"))
     return rows
 
 
@@ -151,7 +168,9 @@ def quotas(
             continue
         old = has.get(role, {})
         said = [
-            f"{name} {old.get(name, 0):g} -> {value:g}" for name, value in amounts.items() if old.get(name, 0) != value
+            f"{name} {old.get(name, 0):.10g} -> {value:.10g}"
+            for name, value in amounts.items()
+            if old.get(name, 0) != value
         ]
         state = (UPDATE if any(old.values()) else CREATE) if said else SAME
         rows.append(Row(role, "quota", state, ", ".join(said)))

@@ -1,94 +1,110 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The jobs of many job files, read in one process: `python3 -b -m aurora.client.deploy.files`, with PYTHONHASHSEED=0 as `aurora` has it.
+"""The jobs of many job files: `python3 -b -m aurora.client.deploy.files`, with PYTHONHASHSEED=0 as `aurora` has it.
 
-Job files are programs. So this asks no scheduler and needs no login, and who runs it need not be the one who changes the cluster.
+Job files are programs. This program needs no scheduler and no login, so it can run as an ordinary user.
 """
 
+import collections
 import functools
+import gc
 import json
 import os
 import re
-import signal
 import sys
-from collections.abc import Iterator
+import tarfile
+import urllib.parse
 from typing import Any
 
+from ...common.states import KEY
 from ...common.text import read_text
-from ..job_files import config, describe, registry
+from ..job_files import config
+from . import one_file
+from .isolation import Copy, ProcessEndedError, run_in_fork
 from .scope import within
+from .tracing import OF_THE_USER
 
 PATIENCE = 60  # seconds for one file
-MB = 2**20
+COMPLETING = 600  # further seconds to complete its jobs
 JOBS = re.compile(r"^jobs\b", re.MULTILINE)
 Plain = dict[str, Any]
 
 
 class Files:
-    """What all files say together. Errors are collected, so that one run shows all."""
+    """What all files below the working directory say together. Errors are collected, so that one run shows all."""
 
-    def __init__(self, cluster: str, bindings: list[tuple[str, str]], only: list[str]) -> None:
-        self.cluster, self.bindings, self.only = cluster, bindings, only
+    def __init__(self, request: one_file.Request, copy: Copy | None = None, caller: str = "") -> None:
+        """caller is the directory in which the user started the run."""
+        self.request, self.copy, self.top, self.caller = request, copy, os.getcwd(), caller
         self.jobs: dict[str, Plain] = {}
         self.quotas: dict[str, Plain] = {}
         self.errors: list[str] = []
+        self.notes: list[str] = []
         self.unreadable: dict[str, str] = {}  # file -> why it cannot be read by itself
-        self.others: dict[str, int] = {}  # another cluster -> how many jobs are for it
-        self.ours = 0  # how many are for this one, also of those that are not meant
+        self.clusters = collections.Counter[str]()  # the number of jobs for each, selected or not
         self.included: set[str] = set()
         self.without_jobs: list[str] = []
+        self.shared_notes: dict[str, list[str]] = {}  # note -> the files that it is about
+        self.images: dict[str, str] = {}
+        self.used: set[str] = set()
+        self.listed: set[str] = set()
+        self.unread: list[str] = []  # patterns for the keys of JSON jobs that were not read
 
     def read(self, path: str) -> None:
         """Take what one file says."""
-        signal.signal(signal.SIGALRM, late)
-        signal.alarm(PATIENCE)
-        try:
-            with config.told(path):
-                if path.lower().endswith(".json"):
-                    jobs, hooks, quotas = *config.listed(path, True), {}
-                else:
-                    file = config.File(path)
-                    self.included |= {included(*key.split("\0")) for key in file.loadables} - {os.path.normpath(path)}
-                    jobs, hooks, quotas = (file.environment.get(name) for name in ("jobs", "hooks", "quotas"))
-                if jobs is None and quotas is None:
-                    self.without_jobs.append(path)
-                found = config.named([*(jobs or [])], self.bindings)
-                limits = [*self.limits(quotas or {})]
-        except config.ConfigError as error:
-            self.unreadable[path] = str(error)
+        found = self.read_in_best_directory(path)
+        variables = sorted({"USER" if name == "LOGNAME" else name for name in found["variables"]})
+        self.included |= {*map(os.path.realpath, found["included"])} - {os.path.realpath(path)}
+        if found["unreadable"]:
+            missing = [name for name in variables if name not in OF_THE_USER]
+            hint = f" (not in jobs_environment: {', '.join(missing)})" if missing else ""
+            self.unreadable[path] = found["unreadable"] + hint
             return
-        finally:
-            signal.alarm(0)
-        for role, amounts in limits:
+        for name in variables:
+            effect = "has the value of jobs_user" if name in OF_THE_USER else "is not set"
+            self.shared_notes.setdefault(f"{name} is not in jobs_environment and {effect}", []).append(path)
+        if found["runs_programs"]:
+            note = "programs that a job file starts run on the devtools machine, without hidden files such as .git"
+            self.shared_notes.setdefault(note, []).append(path)
+        self.without_jobs += [path] if found["without_jobs"] else []
+        self.errors += found["errors"]
+        self.notes += found["notes"]
+        self.clusters.update(found["clusters"])
+        for role, amounts in found["quotas"]:
             self.keep(self.quotas, role, {"file": path, "amounts": amounts}, "amounts", f"the quota for {role}")
-        for name, job in found:
-            self.take(path, name, job, [*(hooks or [])])
+        for key, job in found["jobs"]:
+            self.keep(self.jobs, key, {**job, "file": path}, "data", f"{self.request.cluster}/{key}")
 
-    def take(self, path: str, name: str, job: Any, hooks: list[Any]) -> None:
-        """Keep one job of a file, if it is for this cluster and meant."""
-        cluster, _slash, key = name.partition("/")
-        if cluster != self.cluster and not cluster.startswith("(no "):
-            self.others[cluster] = self.others.get(cluster, 0) + 1
-            return
-        self.ours += 1
-        if self.only and not within(key, self.only):
-            return
+    def read_in_best_directory(self, path: str) -> Plain:
+        """Read a file in the top directory. If it misses a file there, try its own directory, and then the caller's."""
+        full = os.path.join(self.top, path)
+        own, first = os.path.dirname(full), self.read_in(path, self.top)
+        inside = [used for used in first["used"] if used.startswith(f"{self.top}/") and not used.startswith(f"{own}/")]
+        twins = {used: own + used.removeprefix(self.top) for used in inside}
+        self.used.update(twins.values())
+        beside = [used for used, twin in twins.items() if os.path.isfile(twin)]
+        if first["not_found"] or not all(map(os.path.exists, beside)):
+            for directory in dict.fromkeys(other for other in (own, self.caller) if other not in ("", self.top)):
+                if not (found := self.read_in(full, directory))["not_found"]:
+                    return found
+        for used in beside:
+            if os.path.isfile(used) and not os.path.samefile(used, twins[used]):
+                meant, other = (os.path.relpath(name, self.top) for name in (used, twins[used]))
+                first["notes"].append(f"{path} reads {meant} in the top directory, not {other}")
+        return first
+
+    def read_in(self, path: str, directory: str) -> Plain:
+        read = functools.partial(one_file.read_file, path, directory, self.request, self.images, PATIENCE)
         try:
-            with config.told(path):
-                try:
-                    made = config.whole(path, job, hooks)
-                    describe.key_of(made.data)
-                    if made.data["service"]:  # which alone are updated
-                        describe.settings(made.data)
-                except (config.ConfigError, describe.JobError) as error:
-                    raise config.ConfigError(f"{name}: {error}") from None
-        except config.ConfigError as error:
-            self.errors.append(str(error))
-            return
-        notes = describe.notes(made.data)
-        if made.hooks:
-            notes.append("hooks are skipped; they only run with the `aurora job` and `aurora update` commands")
-        plain = {"file": path, "data": made.data, "ports": made.ports, "notes": notes}
-        self.keep(self.jobs, key, plain, "data", name)
+            found: Plain = run_in_fork(read, PATIENCE + COMPLETING)
+        except ProcessEndedError as error:
+            found = one_file.make_empty_result(f"{path}: {error}")
+        if self.copy and found["changes_files"]:
+            self.copy.restore()
+            os.chdir(self.top)
+        self.images.update(found["images"])
+        self.used.update(found["used"])
+        self.listed.update(found["listed"])
+        return found
 
     def keep(self, kept: dict[str, Plain], key: str, new: Plain, what: str, name: str) -> None:
         """Files that include another one have its jobs too, so the same may come twice, but nothing else by the same name."""
@@ -97,57 +113,99 @@ class Files:
             where = "defined twice" if old["file"] == new["file"] else f"also defined in {old['file']}"
             self.errors.append(f"{new['file']}: {name} is {where} with different settings")
 
-    def limits(self, quotas: Any) -> Iterator[tuple[str, dict[str, float]]]:
-        """Each role and its quota. A file has quotas = {"www-data": Resources(cpu=4, ram=2*GB, disk=10*GB)}."""
-        if not isinstance(quotas, dict):
-            raise config.ConfigError('quotas must have the form {"ROLE": Resources(cpu=…, ram=…, disk=…)}')
-        for name, resources in quotas.items():
-            cluster, _slash, role = str(name).rpartition("/")
-            if cluster not in ("", self.cluster) or (self.only and not within(role, self.only)):
-                continue
-            if not isinstance(resources, config.schema.Resources) or not resources.check().ok():
-                raise config.ConfigError(f"quotas: the value for {name} must be Resources(cpu=…, ram=…, disk=…)")
-            given = json.loads(resources.json_dumps())
-            if given.get("gpu"):
-                raise config.ConfigError(f"quotas: {name} sets gpu, but Aurora does not support GPU quotas")
-            whole_mb = {"ramMb": given["ram"] // MB, "diskMb": given["disk"] // MB}
-            yield role, {"numCpus": float(given["cpu"]), **whole_mb}
+    def note_json(self, path: str) -> None:
+        """Protect the jobs of a JSON file that the user has not listed. Call this after all job files are read."""
+        keys = find_json_jobs(path, self.request.cluster)
+        if keys := [key for key in keys if key not in self.jobs]:
+            self.unread += keys
+            which = "no job is removed" if within("?/?/?", keys) else "its jobs are not removed"
+            self.notes.append(f"{path} was not read, and {which}. To deploy a JSON job, add the file to jobs_from")
 
     def is_part(self, path: str) -> bool:
         """Return whether a file only serves others: it may need names that the file has that includes it."""
-        return os.path.normpath(path) in self.included and not JOBS.search(read_text(path))
+        return os.path.realpath(path) in self.included and not JOBS.search(read_text(path))
 
     def result(self) -> Plain:
         """What was read, as plain data."""
         alone = [error for path, error in self.unreadable.items() if not self.is_part(path)]
-        if self.others and not self.ours:  # else all jobs of the cluster would be in no file
-            alone.append(f"no jobs are defined for cluster {self.cluster}, only for {', '.join(sorted(self.others))}")
-        idle = [path for path in self.without_jobs if os.path.normpath(path) not in self.included]
+        others = {name: count for name, count in self.clusters.items() if name != self.request.cluster}
+        if others and self.request.cluster not in self.clusters:  # else all jobs of the cluster would be in no file
+            alone.append(
+                f"no jobs are defined for cluster {self.request.cluster}, only for {', '.join(sorted(others))}"
+            )
+        idle = [path for path in self.without_jobs if os.path.realpath(path) not in self.included]
         notes = [f"{path} does not define a `jobs` list and is not included by any other file" for path in idle]
-        found = {"jobs": self.jobs, "quotas": self.quotas, "errors": [*alone, *self.errors]}
-        return {**found, "notes": notes, "others": self.others}
+        for note, paths in self.shared_notes.items():
+            notes.append(f"{note}: {', '.join(paths[:3])}{f' and {len(paths) - 3} more' if paths[3:] else ''}")
+        texts = {"errors": [*alone, *self.errors], "notes": [*notes, *self.notes]}
+        texts = {name: [*dict.fromkeys(map(self.shorten_paths, found))] for name, found in texts.items()}
+        for item in (*self.jobs.values(), *self.quotas.values()):
+            item["file"] = self.shorten_paths(item["file"])
+        return {"jobs": self.jobs, "quotas": self.quotas, "others": others, "unread": self.unread, **texts}
+
+    def shorten_paths(self, text: str) -> str:
+        """Return a text with paths from the top directory. Bytes that are not UTF-8 become escapes, which Ansible can pass on."""
+        return text.replace(f"{self.top}/", "").encode(errors="backslashreplace").decode().replace("\\udc", "\\x")
 
 
-def late(*_signal: Any) -> None:
-    raise TimeoutError(f"timed out after {PATIENCE} s while reading the file")
+def find_json_jobs(path: str, cluster: str) -> list[str]:
+    """Return a pattern for each of the cluster's jobs in a JSON file. Unknown parts of a key match everything."""
+
+    def make_pattern(value: Any) -> str:
+        return value if isinstance(value, str) and re.fullmatch(r"[\w.-]+", value) else "*"
+
+    with open(path, "rb") as stream:
+        start = stream.read(config.LARGEST).replace(b"\0", b"")  # also of UTF-16
+    if not (b'"task"' in start and b'"processes"' in start):
+        return []
+    try:
+        config.check_size(path)
+        found = json.loads(read_text(path))
+    except (config.UnreadableError, ValueError, RecursionError):
+        return ["*"]
+    found = found.get("jobs", [found]) if isinstance(found, dict) else found
+    jobs = [job for job in found if isinstance(job, dict) and "task" in job] if isinstance(found, list) else []
+    ours = [job for job in jobs if make_pattern(job.get("cluster")) in (cluster, "*")]
+    return ["/".join(make_pattern(job.get(part)) for part in KEY) for job in ours]
 
 
-def included(start: str, path: str) -> str:
-    """The path of a file that was included from another one."""
-    return os.path.normpath(os.path.join(os.path.dirname(start), path))
+def prepare_forks() -> None:
+    """Fill the caches of the job language once, so that each process need not."""
+    schema, names = config.schema, dict[str, Any]()
+    config.File.load_schema(names)
+    job = names["Service"](cluster="a", role="a", environment="a", task=schema.simple("a", "a"))
+    one_file.complete_job("", *config.named([job], [])[0], [])
+    gc.freeze()
 
 
 def main() -> None:
-    """Read {"cluster", "files", "bind", "only"} from standard input, and print what the files say."""
+    """Read {"cluster", "only", "archive"} from standard input, and print what the files say.
+
+    `used` and `listed` are the controller's paths that the files asked for, so that it can send the missing files.
+    """
     answer = os.fdopen(os.dup(1), "w")
     os.dup2(2, 1)  # for whatever job files print
     asked = json.load(sys.stdin)
-    registry.image = functools.cache(registry.image)  # many jobs may have the same one
-    files = Files(asked["cluster"], [*asked["bind"].items()], asked["only"])
-    for path in asked["files"]:
+    with tarfile.open(asked["archive"]) as tar:
+        manifest = json.load(tar.extractfile(tar.next()))  # type: ignore[arg-type]
+    copy = Copy(asked["archive"], os.getcwd())
+    os.chdir(copy.root + manifest["top"])
+    environment = manifest["environment"]
+    if user := environment.get("USER") or environment.get("LOGNAME"):  # getpass.getuser() looks at both
+        environment = {"USER": user, "LOGNAME": user, **environment}
+    request = one_file.Request(asked["cluster"], [*manifest["bind"].items()], asked["only"], environment)
+    files = Files(request, copy, manifest["caller"] and copy.root + manifest["caller"])
+    prepare_forks()
+    for path in manifest["jobs"]:
         files.read(path)
-    with answer:
-        json.dump(files.result(), answer)
+    for path in manifest["json"]:
+        files.note_json(path)
+    found = files.result()
+    for name, paths in (("used", files.used), ("listed", files.listed)):
+        inside = (path for path in paths if path.startswith(f"{copy.root}/") and "__pycache__" not in path)
+        found[name] = sorted(urllib.parse.quote(os.fsencode(path.removeprefix(copy.root))) for path in inside)
+    with answer:  # a job that names its own directory gets the controller's, as with `aurora`
+        answer.write(json.dumps(found).replace(json.dumps(copy.root)[1:-1], ""))
 
 
 if __name__ == "__main__":

@@ -12,7 +12,7 @@ import sys
 from pathlib import Path
 from typing import Any, NoReturn
 
-from ...common.states import KEY
+from ...common.states import KEY, TERMINAL
 from ..client import Api, words
 from ..clusters import clusters
 from ..commands.command import ACTIVE, instance_of, last_event
@@ -20,10 +20,16 @@ from ..commands.quota import amounts
 from ..commands.updates import GOING
 from ..exit_codes import INTERRUPTED, Exit
 from ..job_files import describe, same
-from . import compare
+from . import compare, quota_use, refusals
+from .scope import remove_cluster, within
 
 AT_ONCE = 8  # questions to the scheduler
+CHANGES = (compare.CREATE, compare.UPDATE, compare.REMOVE)
 Plain = dict[str, Any]
+
+
+class NoMatchError(Exception):
+    """A key of `only` selects nothing."""
 
 
 def path_of(key: dict[str, str]) -> str:
@@ -37,7 +43,7 @@ def key_of(path: str) -> dict[str, str]:
 def by_job(tasks: list[Plain]) -> dict[str, dict[int, Plain]]:
     """job -> instance -> the youngest of these tasks."""
     found: dict[str, dict[int, Plain]] = {}
-    for task in sorted(tasks, key=lambda task: last_event(task).get("timestamp", 0)):
+    for task in sorted(tasks, key=lambda task: (task["status"] in ACTIVE, last_event(task).get("timestamp", 0))):
         found.setdefault(path_of(task["assignedTask"]["task"]["job"]), {})[instance_of(task)] = task
     return found
 
@@ -49,29 +55,34 @@ def configs(tasks: dict[str, dict[int, Plain]]) -> dict[str, dict[int, Plain]]:
 class Cluster:
     """The scheduler's side of the plan."""
 
-    def __init__(self, name: str) -> None:
-        self.name, self.api = name, Api(name)
+    def __init__(self, name: str, limits: dict[str, int] | None = None) -> None:
+        self.name, self.api, self.limits = name, Api(name), refusals.DEFAULT_LIMITS | (limits or {})
+        self.notes: list[str] = []
+        self.quota_answers: dict[str, Plain] = {}
 
     def look(self, jobs: dict[str, Plain]) -> compare.Seen:
         """Return what the cluster has. Jobs are those of the files."""
-        active = configs(by_job(self.api.call("getTasksStatus", query={"statuses": ACTIVE}).get("tasks", [])))
-        crons = [job for job in self.api.call("getJobs").get("configs", []) if job.get("cronSchedule")]
-        once = [key_of(key) for key, job in jobs.items() if not job["data"]["service"] and key not in active]
+        tasks = by_job(self.api.call("getTasksStatus", query={"statuses": ACTIVE}).get("tasks", []))
+        ending = {key for key, mine in tasks.items() if all(task["status"] == "KILLING" for task in mine.values())}
+        crons = {
+            path_of(job["key"]): job for job in self.api.call("getJobs").get("configs", []) if job.get("cronSchedule")
+        }
+        once = [key_of(key) for key, job in jobs.items() if not job["data"]["service"] and key not in tasks]
         query = {"jobKeys": once, "statuses": ["FINISHED", "FAILED"]}
         ended = by_job(self.api.call("getTasksStatus", query=query).get("tasks", []) if once else [])
-        failed = {key for key, tasks in ended.items() if any(task["status"] == "FAILED" for task in tasks.values())}
-        updates = self.updates(jobs)
-        return compare.Seen(active, configs(ended), failed, {path_of(job["key"]): job for job in crons}, updates)
+        failed = {key: {i for i, task in mine.items() if task["status"] == "FAILED"} for key, mine in ended.items()}
+        return compare.Seen(configs(tasks), configs(ended), failed, crons, self.updates(jobs), ending)
 
     def updates(self, jobs: dict[str, Plain]) -> dict[str, Plain]:
-        """Return the updates that are under way, for the jobs of the files."""
+        """Return the updates that are under way, with their configurations for the jobs of the files."""
         query, found = {"updateStatuses": GOING}, {}
         for update in self.api.call("getJobUpdateSummaries", jobUpdateQuery=query).get("updateSummaries", []):
+            config = None
             if (path := path_of(update["key"]["job"])) in jobs:
                 result = self.api.call("getJobUpdateDetails", key=update["key"], query={"key": update["key"]})
                 details = (result.get("detailsList") or [result.get("details", {})])[0]
                 config = details["update"]["instructions"].get("desiredState", {}).get("task")
-                found[path] = {"user": update.get("user") or "an unknown user", "config": config, "key": update["key"]}
+            found[path] = {"user": update.get("user") or "an unknown user", "config": config, "key": update["key"]}
         return found
 
     def ask(self, job: Plain, tiers: Plain, running: list[Plain]) -> compare.Wanted:
@@ -93,46 +104,129 @@ class Cluster:
         made = {"taskConfig": wanted.description["taskConfig"], "instanceCount": wanted.description["instanceCount"]}
         return {**made, "settings": describe.settings(data)}
 
+    def ask_quota(self, role: str) -> Plain:
+        if role not in self.quota_answers:
+            self.quota_answers[role] = self.api.request("getQuota", ownerRole=role)
+        return self.quota_answers[role]
+
+    def is_embedded(self, role: str) -> bool:
+        """Return whether the scheduler is the embedded one: only that adds a message to a quota."""
+        return bool(words(self.ask_quota(role)))
+
     def quotas(self, wanted: dict[str, Plain]) -> list[compare.Row]:
-        has, refusals = {}, {}
+        has, refused = {}, {}
         for role in wanted:
-            response = self.api.request("getQuota", ownerRole=role)
-            if response.get("responseCode") != "OK" or words(response):  # such as that there are none
-                refusals[role] = refusal(response)
+            response = self.ask_quota(role)
+            if response.get("responseCode") != "OK" or words(response):  # the embedded scheduler has no quotas
+                refused[role] = refusal(response)
             has[role] = amounts(self.api.content(response).get("quota") or {})
-        return compare.quotas({role: quota["amounts"] for role, quota in wanted.items()}, has, refusals)
+        return compare.quotas({role: quota["amounts"] for role, quota in wanted.items()}, has, refused)
+
+    def select(self, read: Plain, seen: compare.Seen, only: list[str], remove: list[str]) -> list[list[str]]:
+        """Return only and remove without the cluster's name. Raises NoMatchError."""
+        known = {*read["jobs"], *read["quotas"], *seen.active, *seen.crons}
+        roles = {key.partition("/")[0] for key in known}
+        short = {key: remove_cluster(key, self.name, roles) for key in (*only, *remove)}
+        removed = {short[key] for key in remove}  # these may be gone already
+        if idle := [
+            key for key in only if short[key] not in removed and not any(within(job, [short[key]]) for job in known)
+        ]:
+            raise NoMatchError(
+                f"jobs_only: {', '.join(idle)} matches no job in the files or in cluster {self.name}. "
+                "Specify ROLE, ROLE/ENV or ROLE/ENV/NAME; a run with --check and without jobs_only lists all jobs"
+            )
+        return [[short[key] for key in keys] for keys in (only, remove)]
 
     def plan(self, read: Plain, only: list[str], remove: list[str]) -> tuple[list[compare.Row], dict[str, Plain]]:
-        """Return the rows, and for those that change something what apply.py does, by kind and key."""
-        jobs, tiers = read["jobs"], self.api.call("getTierConfigs")
-        seen = self.look(jobs)
+        """Return the rows, and the steps for apply.py, by kind and key."""
+        tiers, seen = self.api.call("getTierConfigs"), self.look(read["jobs"])
+        only, remove = self.select(read, seen, only, remove)
+        jobs, quotas = (
+            {k: v for k, v in read[name].items() if within(k, only or ["*"])} for name in ("jobs", "quotas")
+        )
         running = {key: [*found.values()] for key, found in [*seen.ended.items(), *seen.active.items()]}
         running |= {key: [job["taskConfig"]] for key, job in seen.crons.items()}
         with concurrent.futures.ThreadPoolExecutor(AT_ONCE) as pool:
             asked = [pool.submit(self.ask, job, tiers, running.get(key, [])) for key, job in jobs.items()]
             wanted = dict(zip(jobs, (one.result() for one in asked), strict=True))
-        rows, steps = [], {}
-        for row in [*self.quotas(read["quotas"]), *compare.plan(wanted, seen, only, remove)]:
+        rows, steps = {}, {}
+        for row in [*self.quotas(quotas), *compare.plan(wanted, seen, only, remove, read["unread"])]:
             step: Plain = {"kind": row.kind, "state": row.state, "key": row.key}
             if row.kind == "quota":
-                step["amounts"] = read["quotas"][row.key]["amounts"]
-            elif row.state in (compare.CREATE, compare.UPDATE) and (row.state == compare.CREATE or row.kind == "cron"):
-                step["description"] = wanted[row.key].description
-            elif row.state == compare.UPDATE:
-                step["request"] = self.request(wanted[row.key], jobs[row.key]["data"])
-                if row.key in seen.updates:
-                    step["update"] = seen.updates[row.key]["key"]
-                elif not self.differs(step["request"]):
-                    row = compare.Row(row.key, row.kind, compare.SAME)
-            rows.append(row)
-            if row.state in (compare.CREATE, compare.UPDATE, compare.REMOVE):
-                steps[f"{row.kind} {row.key}"] = step
-        return rows, steps
+                step["amounts"] = quotas[row.key]["amounts"]
+            elif row.state in (compare.CREATE, compare.UPDATE):
+                step |= self.make_call(row, wanted[row.key], jobs[row.key]["data"], seen)
+                row = self.check_call(row, step)
+            rows[row.key] = row
+            if row.state in CHANGES:
+                steps[row.key] = step
+        for key, why in self.check_quotas(steps, wanted, seen).items():
+            rows[key] = rows[key]._replace(state=compare.REFUSED, why=why)
+            del steps[key]
+        self.list_old_tasks(steps)
+        unwanted = [key for key, row in rows.items() if "/" in key and key not in wanted and row.state != compare.LEFT]
+        idle = [key for key in remove if not any(within(job, [key]) for job in unwanted)]
+        self.notes += [f"jobs_remove: there is nothing to remove below {key}" for key in idle]
+        return [*rows.values()], {f"{step['kind']} {key}": step for key, step in steps.items()}
 
-    def differs(self, request: Plain) -> bool:
-        """Return whether the scheduler, too, sees a difference: the embedded one passes over what it does not use."""
-        found = self.api.call("getJobUpdateDiff", request=request)
-        return any(found.get(verb) for verb in ("add", "remove", "update"))
+    def make_call(self, row: compare.Row, wanted: compare.Wanted, data: Plain, seen: compare.Seen) -> Plain:
+        """Return the arguments with which a job is created or updated."""
+        if row.state == compare.CREATE or row.kind == "cron":
+            return {"description": wanted.description}
+        begun = {"update": seen.updates[row.key]["key"]} if row.key in seen.updates else {}
+        return {"request": self.request(wanted, data), **begun}
+
+    def check_call(self, row: compare.Row, step: Plain) -> compare.Row:
+        """Return the row, or another one if the scheduler would refuse the call or find nothing to do."""
+        embedded = self.is_embedded(row.key.partition("/")[0])
+        if "description" in step:
+            why = "" if embedded else refusals.check_job(step["description"], self.limits)
+        else:
+            response = self.api.request("getJobUpdateDiff", request=step["request"])
+            found = self.api.content(response)
+            if response.get("responseCode") != "OK":
+                why = refusal(response)
+            elif "update" not in step and not any(found.get(verb) for verb in ("add", "remove", "update")):
+                return compare.Row(row.key, row.kind, compare.SAME)  # the embedded one ignores what it does not use
+            elif embedded:
+                why = refusals.check_embedded_update(step["request"])
+            else:
+                why = refusals.check_update(step["request"], self.limits)
+        return row._replace(state=compare.REFUSED, why=why) if why else row
+
+    def check_quotas(self, steps: Plain, wanted: dict[str, compare.Wanted], seen: compare.Seen) -> dict[str, str]:
+        """Return key -> reason for the steps that do not fit. A quota that falls gets the amounts to set `first`."""
+        refused, by_role = dict[str, str](), dict[str, Plain]()
+        for key, step in steps.items():
+            by_role.setdefault(key.partition("/")[0], {})[key] = step
+        for role, mine in by_role.items():
+            if self.is_embedded(role):
+                continue
+            answer, quota = self.api.content(self.api.accept(self.ask_quota(role))), mine.pop(role, None)
+            old = quota_use.read_amounts(answer.get("quota") or {})
+            new = tuple(quota["amounts"][name] for name in quota_use.NAMES) if quota else old
+            highest = quota_use.take_larger(old, new)
+            jobs = {
+                key: (wanted[key].config, wanted[key].description["instanceCount"]) for key in mine if key in wanted
+            }
+            use = quota_use.Role(role, seen, mine, jobs)
+            needed = use.follow(quota_use.read_amounts(answer.get("prodSharedConsumption") or {}), highest)
+            refused |= use.refused
+            if quota and highest != new:
+                quota["lowers"] = True
+                if highest != old:
+                    quota["first"] = dict(zip(quota_use.NAMES, highest, strict=True))
+                if excess := quota_use.describe_excess(needed, new):
+                    refused[role] = f"too low for the role's production jobs, which will use {excess}"
+        return refused
+
+    def list_old_tasks(self, steps: Plain) -> None:
+        """Give each job that is created the ids of the ended tasks with its key. They say nothing about the new job."""
+        keys = [key_of(key) for key, step in steps.items() if "description" in step and step["kind"] != "cron"]
+        query = {"jobKeys": keys, "statuses": [*TERMINAL]}
+        for task in self.api.call("getTasksWithoutConfigs", query=query).get("tasks", []) if keys else []:
+            assigned = task["assignedTask"]
+            steps[path_of(assigned["task"]["job"])].setdefault("old", []).append(assigned["taskId"])
 
 
 def refusal(response: Plain) -> str:
@@ -142,7 +236,7 @@ def refusal(response: Plain) -> str:
 
 
 def finish(error: BaseException) -> NoReturn:
-    """End the program with what went wrong, for the module that has started it."""
+    """End the program with the error message, which the module shows."""
     if isinstance(error, KeyboardInterrupt):
         sys.exit(INTERRUPTED)
     print(error, file=sys.stderr)
@@ -150,7 +244,7 @@ def finish(error: BaseException) -> NoReturn:
 
 
 def write(path: Path, content: Any) -> None:
-    """Replace a file by one that only its owner reads: jobs may have passwords."""
+    """Replace a file, readable only by its owner: jobs may have passwords."""
     beside = path.with_suffix(".new")
     with open(os.open(beside, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "w") as out:
         json.dump(content, out)
@@ -158,20 +252,28 @@ def write(path: Path, content: Any) -> None:
 
 
 def main() -> None:
-    """Read {"cluster", "only", "remove", "keep", "read"} from standard input, print the rows, and write the steps to `keep`."""
+    """Read {"cluster", "only", "remove", "limits", "keep", "read"} from standard input, print the rows, and write the plan to `keep`.
+
+    Without "read", compare the cluster once more with the files of the kept plan.
+    """
     given = json.load(sys.stdin)
+    read, cluster = given.get("read"), Cluster(given["cluster"], given["limits"])
     try:
-        cluster = Cluster(given["cluster"])
-        rows, steps = cluster.plan(given["read"], given["only"], given["remove"])
+        if read is None:  # a key of `only` may now match nothing, because its job is removed
+            read, given["only"] = json.loads(Path(f"{given['keep']}.read").read_text()), []
+        rows, steps = cluster.plan(read, given["only"], given["remove"])
+    except NoMatchError as error:
+        json.dump({"no_match": str(error)}, sys.stdout)
+        return
     except (Exit, KeyboardInterrupt) as error:
         finish(error)
     write(Path(given["keep"]), {"cluster": given["cluster"], "steps": steps})
-    files = {**given["read"]["jobs"], **{f"quota {role}": quota for role, quota in given["read"]["quotas"].items()}}
+    write(Path(f"{given['keep']}.read"), read)
     shown = []
     for row in rows:
-        about = files.get(f"quota {row.key}" if row.kind == "quota" else row.key, {})
+        about = read["quotas" if row.kind == "quota" else "jobs"].get(row.key, {})
         shown.append({**row._asdict(), "file": about.get("file", ""), "notes": about.get("notes", [])})
-    json.dump(shown, sys.stdout)
+    json.dump({"plan": shown, "notes": [*read["notes"], *cluster.notes]}, sys.stdout)
 
 
 if __name__ == "__main__":

@@ -5,12 +5,13 @@ import contextlib
 import graphlib
 import json
 import logging
+import os
 import re
 import sys
 import traceback
 import types
 import warnings
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, ClassVar, NamedTuple
 
 with warnings.catch_warnings():
@@ -22,12 +23,13 @@ with warnings.catch_warnings():
 
 from ...common.text import read_text
 from ...protocol.structures import ENUMERATIONS
-from ..exit_codes import Exit
+from ..exit_codes import Exit, tell
 
 PORT = re.compile(r"\{\{thermos\.ports\[([^\[\]{}]+)\]\}\}")
 ON_THE_AGENT = re.compile(r"mesos\.(instance|hostname)|thermos\.(task_id|ports\[.*)")
 IMAGE = re.compile(r"docker\.image\[([^\[\]]+)\]\[([^\[\]]+)\]")
 VIEW = re.compile(r"dict_(keys|values|items)\(\[|<(\w+ object|built-in \w+) ")  # in a text, where Python 2 had a list
+LARGEST, MOST_INCLUDES = 10 * 2**20, 100  # bytes of one file; levels of includes
 ALIASES = [("mesos.role", "{{role}}"), ("mesos.cluster", "{{cluster}}"), ("thermos.user", "{{role}}")]
 
 
@@ -43,6 +45,10 @@ class ConfigError(Exception):
     """The job file cannot be used; the message says why."""
 
 
+class UnreadableError(Exception):
+    """A file has no usable text; the message names it. A file that includes it is not at fault."""
+
+
 class Job(NamedTuple):
     """One job of a file."""
 
@@ -52,14 +58,39 @@ class Job(NamedTuple):
     raw: Any  # pystachio's job, which hooks may ask for
 
 
+def check_size(path: str) -> None:
+    if os.path.getsize(path) > LARGEST:
+        limit = f"{LARGEST // 2**20} MB, the limit for one job file"
+        raise UnreadableError(f"{os.path.normpath(path)} is larger than {limit}. Split the file")
+
+
 class Reader(FileExecutor):
     """Reads a job file, and those that it includes."""
 
+    reading: ClassVar[list[str]] = []
+
     @classmethod
     def compile_into(cls, context: Any, from_path: str, config_file: str) -> None:
-        text = read_text(relativize(from_path, config_file))
+        path = relativize(from_path, config_file)
+        if len(cls.reading) > MOST_INCLUDES:
+            real = [*map(os.path.realpath, cls.reading)]
+            if again := next((index for index, name in enumerate(real) if name in real[:index]), 0):
+                circle = cls.reading[real.index(real[again]) : again + 1]
+                raise ConfigError(f"the includes form a circle: {' -> '.join(map(os.path.normpath, circle))}")
+            raise ConfigError(f"includes are nested more than {MOST_INCLUDES} levels deep, which is the limit")
+        check_size(path)
+        try:
+            text = read_text(path)
+        except ValueError as error:
+            if not from_path:
+                raise
+            raise UnreadableError(f"{os.path.normpath(path)}: {error}") from None
         context.loadables[context.key(from_path, config_file)] = text
-        exec_function(python2.read(text, config_file), context.environment)
+        cls.reading.append(path)
+        try:
+            exec_function(python2.read(text, config_file, tell), context.environment)
+        finally:
+            cls.reading.pop()
 
 
 class File(Config):
@@ -82,6 +113,10 @@ def told(path: str) -> Iterator[None]:
             yield
     except (ConfigError, describe.JobError) as error:
         raise ConfigError(f"{path}: {error}") from None
+    except UnreadableError as error:
+        raise ConfigError(str(error)) from None
+    except MemoryError:
+        raise ConfigError(f"{path}: not enough memory to read the file. Split the file") from None
     except KeyboardInterrupt:
         raise
     except BaseException as error:  # the file is a program and may fail in any way
@@ -103,13 +138,24 @@ def told(path: str) -> Iterator[None]:
 def listed(path: str, read_json: bool) -> tuple[list[Any], list[Any]]:
     """(pystachio's jobs, the hooks) of a file."""
     if read_json:
+        check_size(path)
         made = json.loads(read_text(path), parse_float=stand_ins.number)
         made = made.get("jobs", [made]) if isinstance(made, dict) else made
         return [schema.typed("Job", job) for job in made], []
     environment = File(path).environment
     if (jobs := environment.get("jobs")) is None:
         raise ConfigError("the file does not define a `jobs` list")
-    return [*jobs], [*environment.get("hooks", [])]
+    return list_jobs(jobs), [*environment.get("hooks", [])]
+
+
+def list_jobs(jobs: Any) -> list[Any]:
+    """Return the value of a file's variable `jobs` as a list."""
+    if isinstance(jobs, (str, Mapping)) or not isinstance(jobs, Iterable):
+        raise ConfigError(f"`jobs` must be a list, not {type(jobs).__name__}: write jobs = [Service(…)]")
+    found = [*jobs]
+    if others := [type(job).__name__ for job in found if not hasattr(job, "cluster")]:
+        raise ConfigError(f"`jobs` must be a list of jobs, but it contains a {others[0]}")
+    return found
 
 
 def named(jobs: list[Any], bindings: Any) -> list[tuple[str, Any]]:

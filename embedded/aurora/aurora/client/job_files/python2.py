@@ -8,10 +8,25 @@ to write instead, which is right for both.
 import ast
 import io
 import re
+import sys
 import tokenize
+from collections.abc import Callable
 from types import CodeType
 
-from .stand_ins import DIVISION, DIVISOR, NAMES, OLD, OLD_METHOD, PYTHON3, RANDOM, WRITTEN, Ambiguous, Written, number
+from .stand_ins import (
+    DIVISION,
+    DIVISOR,
+    NAMES,
+    NEW_DIVISION,
+    OLD,
+    OLD_METHOD,
+    PYTHON3,
+    RANDOM,
+    WRITTEN,
+    Ambiguous,
+    Written,
+    number,
+)
 
 __all__ = ["NAMES", "Ambiguous", "read", "remedy"]
 
@@ -57,12 +72,37 @@ FORMAT = re.compile(r"%[-#0 +]*\d*(?:\.\d+)?([a-zA-Z])")
 BYTE = re.compile(r"\\(x[89a-fA-F]|[23][0-7][0-7])")
 # What Python 2 cannot read.
 NEW = (ast.JoinedStr, ast.AnnAssign, ast.NamedExpr, ast.Nonlocal, ast.YieldFrom, ast.AsyncFunctionDef)
+DEEPEST = 1000  # levels of one expression; each term of a sum is a level
 ENDS = (tokenize.NEWLINE, tokenize.ENDMARKER, tokenize.COMMENT)
 BEGINS = (tokenize.NEWLINE, tokenize.NL, tokenize.INDENT, tokenize.DEDENT, tokenize.COMMENT)
 
 
-def read(text: str, name: str) -> CodeType:
-    """Return a job file as code. Raises SyntaxError, or Ambiguous with the line."""
+def read(text: str, name: str, tell: Callable[[str], None]) -> CodeType:
+    """Return a job file as code, and give notes to `tell`. Raises SyntaxError, or Ambiguous with the line."""
+    limit = sys.getrecursionlimit()
+    sys.setrecursionlimit(limit + 4 * DEEPEST)
+    try:
+        return translate(text, name, tell)
+    except RecursionError:
+        raise make_depth_error(name, None) from None
+    finally:
+        sys.setrecursionlimit(limit)
+
+
+def make_depth_error(name: str, line: int | None) -> Ambiguous:
+    said = f"an expression has more than {DEEPEST} levels or terms, which is the limit: use a list, as in ''.join([…])"
+    return Ambiguous(said, (name, line, None, None))
+
+
+def check_depth(tree: ast.AST, name: str) -> None:
+    level = [tree]
+    for _depth in range(DEEPEST + 10):  # the statement around the expression has some levels too
+        if not (level := [child for node in level for child in ast.iter_child_nodes(node)]):
+            return
+    raise make_depth_error(name, next((node.lineno for node in level if isinstance(node, ast.expr)), None))
+
+
+def translate(text: str, name: str, tell: Callable[[str], None]) -> CodeType:
     try:
         tree = ast.parse(text, name)
         if any(isinstance(node, ast.BinOp) and prints(node) for node in ast.walk(tree)):
@@ -74,11 +114,17 @@ def read(text: str, name: str) -> CodeType:
         except (SyntaxError, tokenize.TokenError):
             raise error from None
     tree = ast.parse(text, name)
+    check_depth(tree, name)
     imports = [node for node in tree.body if isinstance(node, ast.ImportFrom) and node.module == "__future__"]
     future, new = {a.name for node in imports for a in node.names}, any(isinstance(n, NEW) for n in ast.walk(tree))
     if not (new or "unicode_literals" in future):
         check_texts(text, name)
-    tree = ast.fix_missing_locations(Rewriter(text, new or "division" in future, new).visit(tree))
+    if new and re.search(r"\brandom\b", text) and re.search(r"\b(seed|Random)\((?!\))", text):
+        line = min(node.lineno for node in ast.walk(tree) if isinstance(node, NEW))
+        tell(
+            f"{name}: line {line} needs Python 3, so a seed for `random` gives the numbers of Python 3, not of Python 2"
+        )
+    tree = ast.fix_missing_locations(Rewriter(text, "division" in future, new).visit(tree))
     if not new:
         check_names(tree, name)
     return compile(tree, name, "exec", dont_inherit=True)
@@ -171,12 +217,14 @@ class Rewriter(ast.NodeTransformer):
                 becomes(value, "whole" if kind in "di" else "")
         if self.divides or not isinstance(node.op, ast.Div):
             return node
-        return ast.copy_location(ast.Call(ast.Name(DIVISION, ast.Load()), [node.left, node.right], []), node)
+        name = ast.Name(NEW_DIVISION if self.new else DIVISION, ast.Load())
+        return ast.copy_location(ast.Call(name, [node.left, node.right], []), node)
 
     def visit_AugAssign(self, node: ast.AugAssign) -> ast.stmt:
         self.generic_visit(node)
         if isinstance(node.op, ast.Div) and not self.divides:
-            node.value = ast.copy_location(ast.Call(ast.Name(DIVISOR, ast.Load()), [node.value], []), node.value)
+            arguments = [node.value, ast.Name(NEW_DIVISION if self.new else DIVISION, ast.Load())]
+            node.value = ast.copy_location(ast.Call(ast.Name(DIVISOR, ast.Load()), arguments, []), node.value)
         return node
 
     def visit_Name(self, node: ast.Name) -> ast.expr:

@@ -12,12 +12,17 @@ Config = dict[str, Any]
 TASKS_ONLY = {"task", "health_check_config"}  # what the embedded scheduler's earlier clients wrote
 
 
+def parse(text: str) -> Any:
+    """Return the job of a text, without the mark that an import from an old backup adds."""
+    return {name: value for name, value in json.loads(text).items() if name != "former_behaviour"}
+
+
 def completed(text: str) -> Any:
     """The whole job of such a text, defaults filled in; None where it is none."""
     from . import schema
 
     try:
-        return json.loads(schema.typed("Job", json.loads(text)).interpolate()[0].json_dumps())
+        return json.loads(schema.typed("Job", parse(text)).interpolate()[0].json_dumps())
     except Exception:  # another client may have written anything, at which the language fails in many ways
         return None
 
@@ -28,7 +33,7 @@ def means(old: str, new: str) -> bool:
     if (before := completed(old)) is None or (after := completed(new)) is None:
         return False
     try:
-        given = {*json.loads(old)}
+        given = {*parse(old)}
     except (ValueError, TypeError):
         return False
     if given <= TASKS_ONLY and "announce" not in after:

@@ -8,17 +8,19 @@ import builtins
 import functools
 import itertools
 import math
+import os
 import random
 import re
 import sys
 import types
-from collections.abc import Iterator, Sized
+from collections.abc import Callable, Iterator, Sized
 from types import SimpleNamespace
 from typing import Any
 
 OLD: dict[str, Any] = {"iteritems": dict.items, "iterkeys": dict.keys, "itervalues": dict.values}
 OLD["has_key"] = dict.__contains__
 OLD_METHOD, DIVISION, DIVISOR, WRITTEN, PYTHON3 = "__old_method", "__division", "__divisor", "__written", "__python3"
+NEW_DIVISION = "__new_division"
 RANDOM = "random_of_python2"  # the module that a job file gets for `random`
 ENDLESS = (itertools.count, itertools.cycle)
 LARGE = 10**7  # numbers, which nobody had as a list
@@ -40,7 +42,7 @@ def old_method(name: str, owner: Any, *arguments: Any, **more: Any) -> Any:
 
 def division(a: Any, b: Any, becomes: str = "") -> Any:
     """Return a / b. becomes is what the next step makes of it: a whole number, or a share of a processor."""
-    if not (isinstance(a, int) and isinstance(b, int) and b) or Rounded in (type(a), type(b)):
+    if not (isinstance(a, int) and isinstance(b, int) and b) or isinstance(a, NewRounded) or isinstance(b, NewRounded):
         return a / b
     if a % b and becomes == "share" and 0 < a / b < 1:
         return a / b  # a task with no processor time is refused by both
@@ -50,14 +52,22 @@ def division(a: Any, b: Any, becomes: str = "") -> Any:
     return a // b
 
 
+def divide_in_new_file(a: Any, b: Any) -> Any:
+    """Return a / b in a file that Python 2 cannot read. It differs from `division` only where that refuses."""
+    try:
+        return division(a, b)
+    except Ambiguous:
+        return a / b
+
+
 class Divisor:
     """What stands behind `x /= `, whatever x is."""
 
-    def __init__(self, value: Any) -> None:
-        self.value = value
+    def __init__(self, value: Any, divide: Callable[[Any, Any], Any]) -> None:
+        self.value, self.divide = value, divide
 
     def __rtruediv__(self, other: Any) -> Any:
-        return division(other, self.value)
+        return self.divide(other, self.value)
 
 
 class Written(float):
@@ -75,7 +85,16 @@ def number(text: str) -> float:
     return Written(text) if re.fullmatch(r"\d+\.\d+0", text) else float(text)
 
 
-class Rounded(int):
+class NewRounded(int):
+    """The result of round(). It divides as in Python 2, whatever else the file contains."""
+
+
+def round_in_new_file(number: Any, ndigits: int | None = None) -> Any:
+    found = round(number, ndigits)
+    return NewRounded(found) if ndigits is None and isinstance(found, int) else found
+
+
+class Rounded(NewRounded):
     """A whole number that was a decimal one in Python 2, which shows in a text only."""
 
     def refuse(self) -> str:
@@ -149,6 +168,7 @@ def random_module() -> types.ModuleType:
     made, one = types.ModuleType(RANDOM), Random()
     vars(made).update({name: value for name, value in vars(random).items() if not name.startswith("__")})
     vars(made).update({name: getattr(one, name) for name in random.__all__ if hasattr(one, name)}, Random=Random)
+    os.register_at_fork(after_in_child=one.seed)  # or all job files of a run would get the same numbers
     return made
 
 
@@ -232,5 +252,11 @@ sys.modules[RANDOM] = random_module()
 NAMES: dict[str, Any] = {"map": mapped, "filter": chosen, "zip": zipped, "range": Range, "xrange": Range}
 NAMES |= {"unicode": str, "basestring": str, "long": int, "unichr": chr, "raw_input": ask}
 NAMES |= {"hash": hashed, "oct": octal, "round": rounded, "reduce": functools.reduce}
-NAMES |= {DIVISION: division, DIVISOR: Divisor, WRITTEN: Written, OLD_METHOD: old_method}
-NAMES[PYTHON3] = SimpleNamespace(oct=builtins.oct, round=builtins.round)
+NAMES |= {
+    DIVISION: division,
+    NEW_DIVISION: divide_in_new_file,
+    DIVISOR: Divisor,
+    WRITTEN: Written,
+    OLD_METHOD: old_method,
+}
+NAMES[PYTHON3] = SimpleNamespace(oct=builtins.oct, round=round_in_new_file)

@@ -63,7 +63,7 @@ def test_a_backup_that_breaks_off_is_refused_wherever_it_does():
 
 def test_a_backup_of_the_embedded_scheduler_gives_the_same_job():
     """Its JSON has the names of the structures, and may lack what Aurora's own wants."""
-    tasks = {"web-0": task(0, {**config("web"), "hooks": 1})}
+    tasks = {"web-0": task(0, {**config("web"), "hooks": 1, "asAurora": True})}
     [job] = saved.read(json.dumps({"frameworkId": "x", "tasks": tasks, "hosts": {}, "updates": {}}).encode()).jobs
     [same] = backup(task(0, config("web", maxTaskFailures=1))).jobs
     assert job == same

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import gzip
 import json
+import shutil
 from pathlib import Path
 
 import pytest
@@ -132,3 +133,15 @@ def test_quotas_that_only_a_database_script_has_are_told():
     found = saved.read(gzip.decompress((HERE / "scheduler-backup-0.18-not-hydrated.gz").read_bytes()))
     assert ([job.path for job in found.jobs][-1], found.quotas) == ("www-data/prod/web", {})
     assert found.remarks[0].startswith("This backup contains no quotas")
+
+
+@pytest.mark.parametrize("form", ["tar", "gztar", "bztar", "xztar", "zip"])
+def test_an_archive_has_to_be_unpacked(form, tmp_path):
+    archive = shutil.make_archive(str(tmp_path / "backup"), form, HERE, "scheduler-backup-0.22.gz")
+    with open(archive, "rb") as stream, pytest.raises(saved.NoBackup, match=r"is packed with \w+\. Unpack it"):
+        saved.read(stream.read())
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-32"])
+def test_a_json_backup_is_read_as_an_editor_saved_it(encoding):
+    assert saved.read('\r\n{"tasks": {}}'.encode(encoding)).jobs == []

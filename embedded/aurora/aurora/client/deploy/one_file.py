@@ -1,0 +1,137 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What one job file says, as plain data. The file may change the process in any way."""
+
+import json
+import os
+import signal
+import sys
+import time
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+from ..job_files import config, describe, registry
+from .scope import add_short_forms, within
+from .tracing import Trace
+
+MB = 2**20
+Plain = dict[str, Any]
+
+
+class Request(NamedTuple):
+    """What is the same for all files."""
+
+    cluster: str
+    bindings: list[tuple[str, str]]
+    only: list[str]
+    environment: dict[str, str]
+
+    def selects(self, key: str) -> bool:
+        return not self.only or within(key, add_short_forms(self.only, self.cluster))
+
+
+def make_empty_result(error: str = "") -> Plain:
+    lists = ("jobs", "quotas", "errors", "clusters", "included", "notes", "used", "listed", "variables", "images")
+    flags = dict.fromkeys(("not_found", "without_jobs", "runs_programs"), False)
+    return {**{name: [] for name in lists}, **flags, "unreadable": error, "changes_files": True}
+
+
+def read_file(path: str, directory: str, request: Request, images: dict[str, str], seconds: int) -> Plain:
+    """Return what a file says with this working directory. images are the digests that earlier files got."""
+    found, trace, known_paths = make_empty_result(), Trace(), [*sys.path]
+    look_up = registry.image
+
+    def find_image(*name: str) -> str:
+        if (key := " ".join(name)) not in images:
+            images[key] = look_up(*name)
+            found["images"].append([key, images[key]])
+        return images[key]
+
+    def interrupt(*_signal: Any) -> None:
+        raise TimeoutError(f"timed out after {seconds} s while reading the file")
+
+    registry.image, config.tell = find_image, found["notes"].append  # type: ignore[assignment,attr-defined]
+    os.chdir(directory)
+    set_environment(request.environment)
+    trace.start(request.environment)
+    signal.signal(signal.SIGALRM, interrupt)
+    signal.alarm(seconds)
+    try:
+        collect(path, request, found)
+    except config.ConfigError as error:
+        found["unreadable"] = str(error)
+        found["not_found"] = isinstance(error.__cause__, (FileNotFoundError, ImportError))
+    signal.alarm(0)
+    for entry in sys.path:
+        if entry not in known_paths:
+            trace.record_path(trace.listed, entry)
+    paths = {"used": sorted(trace.used), "listed": sorted(trace.listed), "variables": sorted(trace.variables)}
+    return {**found, **paths, "changes_files": trace.changes_files, "runs_programs": trace.runs_programs}
+
+
+def set_environment(given: dict[str, str]) -> None:
+    """Give the process the environment that `aurora` would have."""
+    for name in ("PYTHONPATH", "PYTHONHASHSEED"):  # which only started this program
+        os.environ.pop(name, None)
+    os.environ.update(given)
+    sys.path[1:1] = [entry for entry in given.get("PYTHONPATH", "").split(":") if entry]
+    sys.dont_write_bytecode = True
+    time.tzset()
+
+
+def collect(path: str, request: Request, found: Plain) -> None:
+    """Add a file's jobs and quotas to found. Raises ConfigError if the file cannot be read at all."""
+    with config.told(path):
+        if path.lower().endswith(".json"):
+            jobs, hooks, quotas = *config.listed(path, True), {}
+        else:
+            start, file = os.getcwd(), config.File(path)
+            pairs = (key.split("\0") for key in file.loadables)
+            found["included"] = [os.path.join(start, os.path.dirname(by), name) for by, name in pairs if by]
+            jobs, hooks, quotas = (file.environment.get(name) for name in ("jobs", "hooks", "quotas"))
+        found["without_jobs"] = jobs is None and quotas is None
+        named = config.named([] if jobs is None else config.list_jobs(jobs), request.bindings)
+        found["quotas"], hooks = [*read_quotas(quotas or {}, request)], [*(hooks or [])]
+    signal.alarm(0)  # a file may have thousands of jobs
+    for name, job in named:
+        cluster, _slash, key = name.partition("/")
+        found["clusters"].append(request.cluster if cluster.startswith("(no ") else cluster)
+        if found["clusters"][-1] == request.cluster and request.selects(key):
+            try:
+                found["jobs"].append([key, complete_job(path, name, job, hooks)])
+            except config.ConfigError as error:
+                found["errors"].append(str(error))
+
+
+def complete_job(path: str, name: str, job: Any, hooks: list[Any]) -> Plain:
+    with config.told(path):
+        try:
+            made = config.whole(path, job, hooks)
+            describe.key_of(made.data)
+            if made.data["service"]:  # only services are updated
+                describe.settings(made.data)
+        except (config.ConfigError, describe.JobError) as error:
+            raise config.ConfigError(f"{name}: {error}") from None
+    notes = describe.notes(made.data)
+    if made.hooks:
+        notes.append("hooks are skipped; they only run with the `aurora job` and `aurora update` commands")
+    return {"data": made.data, "ports": made.ports, "notes": notes}
+
+
+def read_quotas(quotas: Any, request: Request) -> Iterator[tuple[str, dict[str, float]]]:
+    """Yield each role and its quota. A file has quotas = {"www-data": Resources(cpu=4, ram=2*GB, disk=10*GB)}."""
+    if not isinstance(quotas, dict):
+        raise config.ConfigError('quotas must have the form {"ROLE": Resources(cpu=…, ram=…, disk=…)}')
+    for name, resources in quotas.items():
+        cluster, _slash, role = str(name).strip().rpartition("/")
+        if cluster not in ("", request.cluster) or not request.selects(role):
+            continue
+        if not role:
+            raise config.ConfigError(f"quotas: {name!r} names no role")
+        if not isinstance(resources, config.schema.Resources) or not resources.check().ok():
+            raise config.ConfigError(f"quotas: the value for {name} must be Resources(cpu=…, ram=…, disk=…)")
+        given = json.loads(resources.json_dumps())
+        if given.get("gpu"):
+            raise config.ConfigError(f"quotas: {name} sets gpu, but Aurora does not support GPU quotas")
+        if min(given["cpu"], given["ram"], given["disk"]) < 0:
+            raise config.ConfigError(f"quotas: the amounts for {name} must not be negative")
+        yield role, {"numCpus": float(given["cpu"]), "ramMb": given["ram"] // MB, "diskMb": given["disk"] // MB}
