@@ -4,6 +4,9 @@
 
 from __future__ import annotations
 
+import os
+import sys
+import urllib.request
 from typing import Any
 
 from ansible.errors import AnsibleActionFail
@@ -32,12 +35,19 @@ def obstacle(release: _releases.Release, reason: str) -> str:
     )
 
 
+def avoid_system_proxies() -> None:
+    """Keep Python from asking macOS for its proxies, which crashes a forked process such as Ansible's worker. Python asks only if no variable is set."""
+    if sys.platform == "darwin" and not urllib.request.getproxies_environment():
+        os.environ["no_proxy"] = "*"
+
+
 class ActionModule(Action):
     _requires_connection = False
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result = super().run(tmp, task_vars)
         _checked, given = self.validate_argument_spec(OPTIONS)
+        avoid_system_proxies()
         release = _releases.Release(given["release"], given["url"], given["directory"])
         try:
             kept = release.look() if self._task.check_mode else release.keep()

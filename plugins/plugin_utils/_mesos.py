@@ -25,10 +25,8 @@ class Distribution:
     version: str
     programs: str  # the directory of mesos-master and mesos-agent
     library: str  # the package that schedulers need
-    source: Mapping[str, Any] = field(
-        default_factory=dict
-    )  # its makers' apt repository; empty if this collection builds it
-    releases: tuple[str, ...] = ()  # the versions of Debian that the repository has packages for
+    # Its makers' apt repository for each system, by name_release(); empty if this collection builds it.
+    archives: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     # Whether its agent starts while both versions of cgroups are mounted.
     both_cgroups: bool = True
     # Compared with Apache's 1.11.0. Flags that cannot be used have the reason.
@@ -48,17 +46,19 @@ DISTRIBUTIONS = {
     "clusterd": Distribution(
         title="clusterd",
         package="aventer-mesos",
-        # The version of a package ends with the Debian release.
+        # The version of a package ends with the system's release.
         version="1.11.0-0.9.0*",
         programs="/usr/bin",
         library=JAVA_LIBRARY,
-        source={
-            "url": "https://rpm.aventer.biz/Debian/bookworm",
-            "suites": ["bookworm"],
-            "components": ["main"],
-            "signed_by": "https://www.aventer.biz/assets/support_aventer.asc",
+        archives={
+            release: {
+                "url": f"https://rpm.aventer.biz/{system}/{suite}",
+                "suites": [suite],
+                "components": ["main"],
+                "signed_by": "https://www.aventer.biz/assets/support_aventer.asc",
+            }
+            for release, system, suite in (("Debian 12", "Debian", "bookworm"), ("Ubuntu 24.04", "Ubuntu", "noble"))
         },
-        releases=("12",),
         both_cgroups=False,
         more_flags=frozenset({"cleanup_log_files"}),
         fewer_flags={
@@ -86,6 +86,20 @@ def mesos(choice: str, part: str) -> Any:
     return getattr(DISTRIBUTIONS[choice], part)
 
 
+def name_release(system: Mapping[str, str]) -> str:
+    """Return a system of machine_info as "Debian 12" or "Ubuntu 24.04". Two systems can have the same version."""
+    return f"{system['id'].capitalize()} {system['version']}".strip()
+
+
+def choose_archive(choice: str, system: Mapping[str, str] | None = None) -> Mapping[str, Any]:
+    """Return the apt repository of a distribution's makers for a system, or {} if this collection builds the distribution.
+
+    For a system that is not known yet, it is the first repository. Preflight refuses a system that has none.
+    """
+    archives: Mapping[str, Mapping[str, Any]] = mesos(choice, "archives")
+    return archives.get(name_release(system) if system else "") or next(iter(archives.values()), {})
+
+
 def replaced_by(package: str) -> list[str]:
     """Return the packages that a machine must lose before it can get a package of Mesos."""
     return sorted(EXCLUSIVE - {package}) if package in EXCLUSIVE else []
@@ -111,4 +125,4 @@ def source_variable(prefix: str, variables: Mapping[str, Any]) -> str:
         return SHARED_SOURCE
     if variables.get(SOURCE):
         return SOURCE
-    return "" if distribution.source else SHARED_SOURCE
+    return "" if distribution.archives else SHARED_SOURCE

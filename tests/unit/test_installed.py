@@ -80,4 +80,5 @@ def test_missing_compilers_are_named_in_one_message(user):
         PATH=str(programs),
     )
     assert "g++, gcc, nm, objdump, strip not found; run: apt-get install binutils g++ gcc" in said
+    assert "set packages_build_machine" in said
     assert not (user.project / "others").exists()

@@ -19,7 +19,14 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.machines
 
 
 def check(
-    seen: str, asked: Mapping[str, Any], host: str, hosts: Mapping, groups: Mapping, defaults: Mapping, problems: Any
+    seen: str,
+    asked: Mapping[str, Any],
+    host: str,
+    hosts: Mapping,
+    groups: Mapping,
+    defaults: Mapping,
+    problems: Any,
+    warnings: Any,
 ) -> None:
     """`asked` has the machine's variables, among them what the tasks registered. `seen` says which of the two looks it was."""
     if seen not in ("answers", "details"):
@@ -35,7 +42,9 @@ def check(
     machine = {
         "system": {
             "id": facts["distribution"].lower(),
-            "version": str(facts["distribution_major_version"]),
+            "version": str(
+                facts["distribution_version" if facts["distribution"] == "Ubuntu" else "distribution_major_version"]
+            ),
             "name": f"{facts['distribution']} {facts['distribution_version']}",
         },
         "service_manager": facts["service_mgr"],
@@ -43,7 +52,7 @@ def check(
         "user": {"id": facts["effective_user_id"], "name": facts["user_id"]},
         "python": {"version": facts["python_version"]},
     }
-    check_system(machine, host, problems)
+    check_system(hosts[host], machine, host, problems, warnings)
     if facts["effective_user_id"] == 0:  # nobody else sees who listens
         listening = asked["__preflight_ports"]["listening"]
         check_taken_ports(host, hosts, groups, defaults, listening, problems)

@@ -14,8 +14,8 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars
     plain_variables,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import load_roles
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import former_answers
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.machines import check_machine
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import former_answers, systems
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.machines import check_answer, check_machine
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.names import READ, left_out
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._warnings import warn
@@ -33,13 +33,29 @@ def machine_problems(hostvars, groups, hosts=None, seen=None):
     if seen is not None:
         _renamed.current("filter", "machine_problems(groups, seen, hosts)", Display().deprecated)
         for host in hosts:
-            former_answers.check(seen, hostvars[host], host, variables, groups, known.defaults, problems)
-        return problems.lines()
-    for host in hosts:
+            former_answers.check(seen, hostvars[host], host, variables, groups, known.defaults, problems, warnings)
+    for host in hosts if seen is None else ():
         machine = hostvars[host]["_common_machine"]
         check_machine(machine, host, variables, groups, known.defaults, problems, warnings)
         for text in machine.get("objections", []):
             problems.add(text, host)
+    for line in warnings.lines():
+        warn(line)
+    return problems.lines()
+
+
+def find_build_machine_problems(variables):
+    """Return why a machine cannot build the embedded packages; `variables` are its own, with the result of machine_info."""
+    machine, host = variables["_common_machine"], variables["inventory_hostname"]
+    problems, warnings = Problems(), Problems()
+    if machine["problem"]:
+        check_answer(variables, machine["problem"], host, problems)
+        return problems.lines()
+    systems.check_release(variables, machine["system"], host, problems, warnings)
+    if machine["architecture"] != systems.AMD64:
+        problems.add(f"the CPU architecture is {machine['architecture']}, but Mesos can be built only on amd64", host)
+    if machine["user"]["id"] != 0:
+        problems.add("installing the compiler requires root: set ansible_become to true, or ansible_user to root", host)
     for line in warnings.lines():
         warn(line)
     return problems.lines()

@@ -287,9 +287,10 @@ def directory_problems(variable, directory, package, version, prefix):
         there = f"{names} but not {package}" if held else "no packages"
         yield f"{variable}: {path} contains {there}: add the {package} package, or change {prefix}_package_name"
     elif not any(fnmatch.fnmatchcase(one, version) for one in held[package]):
+        embedded = version == _mesos.DISTRIBUTIONS[_mesos.DEFAULT].version
         yield (
             f"{variable}: {path} contains {package} {', '.join(held[package])} but not {version}: "
-            f"add that version, or change {prefix}_package_version"
+            f"add that version{' (aurora.cluster.packages builds it)' if embedded else ''}, or change {prefix}_package_version"
         )
 
 

@@ -20,6 +20,10 @@
         # Named after its place: apt refuses a repository that two files describe with a key each.
         _common_name: "{{ _common_url | regex_replace('^.*://') | regex_replace('[^A-Za-z0-9]+', '-') }}"
       block:
+        - name: Find the system, which selects the repository of clusterd
+          ansible.builtin.include_tasks: machine.yml
+          when: _common_machine is undefined
+
         - name: Install the tools needed to add an apt repository
           aurora.cluster.deb_packages:
             packages: [python3-debian]

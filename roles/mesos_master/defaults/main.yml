@@ -5,7 +5,7 @@ mesos_master_package_name: "{{ aurora_cluster_mesos_distribution | default('apac
 mesos_master_package_version: "{{ aurora_cluster_mesos_distribution | default('apache') | aurora.cluster._mesos('version') }}"
 mesos_master_package_dependencies: []
 mesos_master_package_source: "{{ aurora_cluster_mesos_packages
-  | default(aurora_cluster_mesos_distribution | default('apache') | aurora.cluster._mesos('source'), true)
+  | default(aurora_cluster_mesos_distribution | default('apache') | aurora.cluster._mesos_archive(_common_machine.system | default(none)), true)
   | default(aurora_cluster_packages | default({}), true) }}"
 mesos_master_archive_url: "{{ aurora_cluster_builds | default('') | aurora.cluster.built('mesos', 'url') }}"
 mesos_master_archive_checksum: "{{ aurora_cluster_builds | default('') | aurora.cluster.built('mesos', 'checksum') }}"

@@ -431,3 +431,11 @@ def test_each_distribution_has_a_source_that_is_looked_into(tmp_path):
         f"host a: aurora_cluster_mesos_packages.directory: {theirs} contains mesos but not aventer-mesos",
         f"host a: aurora_cluster_packages.directory: {ours} contains aurora-scheduler but not mesos-java",
     ]
+
+
+def test_a_directory_with_an_earlier_revision_of_mesos(tmp_path):
+    make_deb(tmp_path / "mesos.deb", "mesos", "1.11.0-3")
+    source = {"directory": str(tmp_path)}
+    assert problems_of(aurora_cluster_packages=source, mesos_master_package_version="1.11.0-3") == []
+    (line,) = problems_of(aurora_cluster_packages=source, mesos_master_package_version="1.11.0-4")
+    assert line.endswith("add that version (aurora.cluster.packages builds it), or change mesos_master_package_version")
