@@ -53,6 +53,16 @@ def test_an_agents_programs_are_where_its_archives_bring_them(variable, method, 
     assert value("mesos_slave", f"mesos_slave_{variable}", **method) == program
 
 
+@pytest.mark.parametrize("role", ["mesos_master", "mesos_slave"])
+@pytest.mark.parametrize(
+    ("given", "suite"),
+    [({}, "bookworm"), ({"_common_machine": {"system": {"id": "ubuntu", "version": "24.04"}}}, "noble")],
+)
+def test_clusterd_comes_from_the_repository_for_the_system(role, given, suite):
+    source = value(role, f"{role}_package_source", aurora_cluster_mesos_distribution="clusterd", **given)
+    assert source["suites"] == [suite]
+
+
 def test_a_release_is_a_package_of_java_with_what_its_pages_need():
     given = {"aurora_scheduler_release": "0.25.0", "aurora_scheduler_install_method": "package", "hostvars": {}}
     assert value("aurora_scheduler", "__aurora_scheduler_kind", **given) == "java"
