@@ -167,6 +167,14 @@ def test_ci_gets_no_last_line(play):
     assert "\x1b[K" not in play(PLAYS, columns=80, CI="true")[1]
 
 
+def test_check_mode_names_the_controller(play):
+    task = "{ansible.builtin.debug: {msg: it}, changed_when: true}"
+    _status, said = play(
+        f"- name: Write\n  hosts: localhost\n  gather_facts: false\n  tasks:\n    - {task}\n", "--check"
+    )
+    assert "Write: would change the controller\n" in said, said
+
+
 def test_check_mode_shows_what_would_change(play, tmp_path):
     content = '{name: Write it, ansible.builtin.copy: {content: "new\\n", dest: "%s/file"}, run_once: true}' % tmp_path
     looped = "{ansible.builtin.debug: {var: inventory_hostname}, loop: [1], run_once: true}"
