@@ -26,7 +26,7 @@ jobs:
     steps:
       - &git
         name: Install git, without which the checkout is no repository
-        run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates git make
+        run: apt-get update && apt-get install --yes --no-install-recommends bzip2 ca-certificates curl git make
       - &checkout
         uses: actions/checkout@v5
         with:
@@ -34,6 +34,11 @@ jobs:
       - &owner
         name: Let root use a repository that belongs to the runner
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - &pythons
+        name: Install micromamba, with which the tests get the other versions of Python
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - run: .ci/run
   long:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
@@ -48,6 +53,7 @@ jobs:
       - *git
       - *checkout
       - *owner
+      - *pythons
       - name: Download the upstream scheduler's archive, which the repository's variable AURORA_ARCHIVE_URL names
         if: matrix.part == 'aurora'
         env:
