@@ -17,7 +17,6 @@ import runpy
 import subprocess
 import sys
 import tarfile
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -29,14 +28,14 @@ UNSUITABLE = MESOS["UnsuitableSystem"]
 TOOLS = sorted({"python3", MESOS["JNI_PACKAGE"], *MESOS["TOOLS"].values()})
 # Beside the packages from a machine: a digest of their sources, and their checksums.
 RECORD = ".built-on-machine.json"
-IGNORED = ("tests", "__pycache__", ".DS_Store")
+IGNORED = {"tests", "__pycache__", ".DS_Store"}
 
 
-def find_sources(directory: Path = HERE) -> Iterator[Path]:
-    """Yield the files that the builds read, also behind links."""
-    for path in sorted(directory.iterdir()):
-        if path.name not in IGNORED:
-            yield from find_sources(path) if path.is_dir() else [path]
+def find_sources() -> dict[str, Path]:
+    """Return the files that the builds read, by their path in the collection."""
+    paths = sorted([*HERE.rglob("*"), *AURORA["PROTOCOL"].iterdir()])
+    found = {path.relative_to(HERE.parent): path for path in paths if path.is_file()}
+    return {str(name): path for name, path in found.items() if IGNORED.isdisjoint(name.parts)}
 
 
 def hash_file(path: Path) -> str:
@@ -44,7 +43,7 @@ def hash_file(path: Path) -> str:
 
 
 def hash_sources() -> str:
-    files = [(str(path.relative_to(HERE)), hash_file(path)) for path in find_sources()]
+    files = [(name, hash_file(path)) for name, path in find_sources().items()]
     return hashlib.sha256(repr(files).encode()).hexdigest()
 
 
@@ -105,7 +104,7 @@ def export_sources(options: argparse.Namespace) -> None:
         MESOS["fetch_archive"](MESOS["RELEASE"], str(options.downloads)),
         *(AURORA["fetch_library"](title, options.downloads) for title in titles),
     ]
-    files = {f"embedded/{path.relative_to(HERE)}": path for path in find_sources()}
+    files = find_sources()
     files.update({f"downloads/{Path(path).name}": Path(path) for path in downloads})
     with tarfile.open(options.directory / "sources.tar", "w") as archive:
         for name, path in files.items():

@@ -1,6 +1,8 @@
 ---
 bugfixes:
   - >-
+    packages - build Aurora's packages also if the collection was installed from a relative path, or into a home directory behind a symbolic link.
+  - >-
     The package ``mesos`` has the new revision ``1.11.0-4``, which starts on Debian 12 even if it was built on a newer system. The build fails if a
     compiled file needs a library or a symbol version that Debian 12 lacks. Run ``aurora.cluster.packages`` before ``aurora.cluster.site``.
   - >-
