@@ -25,6 +25,7 @@ from .tracing import OF_THE_USER
 
 PATIENCE = 60  # seconds for one file
 COMPLETING = 600  # further seconds to complete its jobs
+SAMPLE = "jobs = [Service(cluster='a', role='a', environment='a', task=SimpleTask('a', 'sleep %d' % 0.5))]"
 JOBS = re.compile(r"^jobs\b", re.MULTILINE)
 Plain = dict[str, Any]
 
@@ -170,11 +171,12 @@ def find_json_jobs(path: str, cluster: str) -> list[str]:
 
 
 def prepare_forks() -> None:
-    """Fill the caches of the job language once, so that each process need not."""
-    schema, names = config.schema, dict[str, Any]()
-    config.File.load_schema(names)
-    job = names["Service"](cluster="a", role="a", environment="a", task=schema.simple("a", "a"))
-    one_file.complete_job("", *config.named([job], [])[0], [])
+    """Read a sample job, so that the processes inherit filled caches and optimized bytecode."""
+    for _time in range(10):
+        names = dict[str, Any]()
+        config.File.load_schema(names)
+        config.exec_function(config.python2.read(SAMPLE, "sample", print), names)
+        one_file.complete_job("", *config.named(names["jobs"], [])[0], [])
     gc.freeze()
 
 

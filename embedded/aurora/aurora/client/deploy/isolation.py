@@ -7,7 +7,6 @@ import os
 import signal
 import subprocess
 import sys
-import tempfile
 import traceback
 from collections.abc import Callable
 from typing import Any
@@ -22,7 +21,7 @@ class ProcessEndedError(Exception):
 def run_in_fork(function: Callable[[], Any], seconds: int) -> Any:
     """Return the result of a function, which must be plain data, from a child process. Raises ProcessEndedError."""
     sys.stdout.flush()
-    with tempfile.TemporaryFile("w+") as result:  # a pipe would stay open in programs that the child leaves running
+    with open(os.memfd_create("result"), "w+", encoding="ascii") as result:  # a pipe would stay open in programs that the child leaves running
         if not (pid := os.fork()):
             try:
                 result.write(json.dumps(function()))

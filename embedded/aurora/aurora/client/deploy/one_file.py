@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What one job file says, as plain data. The file may change the process in any way."""
 
+import gc
 import json
 import os
 import signal
@@ -9,7 +10,7 @@ import time
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from ..job_files import config, describe, registry
+from ..job_files import config, describe
 from .scope import add_short_forms, within
 from .tracing import Trace
 
@@ -38,7 +39,7 @@ def make_empty_result(error: str = "") -> Plain:
 def read_file(path: str, directory: str, request: Request, images: dict[str, str], seconds: int) -> Plain:
     """Return what a file says with this working directory. images are the digests that earlier files got."""
     found, trace, known_paths = make_empty_result(), Trace(), [*sys.path]
-    look_up = registry.image
+    look_up = config.find_digest
 
     def find_image(*name: str) -> str:
         if (key := " ".join(name)) not in images:
@@ -49,7 +50,8 @@ def read_file(path: str, directory: str, request: Request, images: dict[str, str
     def interrupt(*_signal: Any) -> None:
         raise TimeoutError(f"timed out after {seconds} s while reading the file")
 
-    registry.image, config.tell = find_image, found["notes"].append  # type: ignore[assignment,attr-defined]
+    config.find_digest, config.tell = find_image, found["notes"].append  # type: ignore[assignment,attr-defined]
+    gc.set_threshold(50_000)  # each collection touches, and thereby copies, memory pages of the parent
     os.chdir(directory)
     set_environment(request.environment)
     trace.start(request.environment)

@@ -16,10 +16,15 @@ from typing import Any, ClassVar, NamedTuple
 
 with warnings.catch_warnings():
     warnings.simplefilter("ignore")  # pystachio's regular expressions are older than Python's warning about them
+    # pystachio would load this large library for a feature that job files do not use.
+    sys.modules.setdefault("pkg_resources", None)  # type: ignore[arg-type]
     from pystachio import Empty, Ref
     from pystachio.config import Config, FileExecutor, exec_function, relativize
 
     from . import describe, misfit, python2, schema, stand_ins
+
+    if sys.modules["pkg_resources"] is None:
+        del sys.modules["pkg_resources"]
 
 from ...common.text import read_text
 from ...protocol.structures import ENUMERATIONS
@@ -173,15 +178,21 @@ def names(path: str, bindings: Any = (), read_json: bool = False) -> list[str]:
         return [name for name, _job in named(listed(path, read_json)[0], bindings)]
 
 
-def with_images(job: Any) -> Any:
-    """The job with each {{docker.image[NAME][TAG]}} that nobody has bound."""
-    images = {ref: match for ref in job.interpolate()[1] if (match := IMAGE.fullmatch(ref.address()))}
+def interpolate(job: Any) -> tuple[Any, list[Any]]:
+    """Return the job with its bindings and the digests of {{docker.image[NAME][TAG]}}, and the unbound references."""
+    filled, unbound = job.interpolate()
+    images = {ref: match for ref in unbound if (match := IMAGE.fullmatch(ref.address()))}
     if not images:
-        return job
-    from . import registry  # here, because it needs to know the clusters
+        return filled, unbound
+    digests = {ref: find_digest(str(job.cluster()), *match.groups()) for ref, match in images.items()}
+    return job.bind(digests).interpolate()
+
+
+def find_digest(cluster: str, name: str, tag: str) -> str:
+    from . import registry  # here, because its libraries take long to load
 
     try:
-        return job.bind({ref: registry.image(str(job.cluster()), *match.groups()) for ref, match in images.items()})
+        return registry.image(cluster, name, tag)
     except (registry.RegistryError, Exit) as error:
         raise ConfigError(str(error)) from None
 
@@ -207,11 +218,13 @@ def whole(path: str, job: Any, hooks: list[Any]) -> Job:
     if wrong := misfit.mistake(path, job):
         raise ConfigError(wrong)
     try:
-        job, unbound = with_images(job).interpolate()
+        job, unbound = interpolate(job)
     except (misfit.CoercionError, BytesWarning) as error:
         said = misfit.explain(path, job, error)
         raise ConfigError(said + python2.remedy(f"{type(error).__name__}: {error}")) from None
-    text = job.json_dumps()
+    text = json.dumps(job.get())
+    if "{{" in text:  # json_dumps interpolates once more, which takes as long as the first time
+        text = job.json_dumps()
     if strangers := sorted({ref.address() for ref in unbound if not ON_THE_AGENT.fullmatch(ref.address())}):
         raise ConfigError(f"unbound variables: {', '.join(strangers)} (use --bind NAME=VALUE)")
     if view := VIEW.search(text):
