@@ -41,7 +41,10 @@
         cluster: "{{ __cluster }}"
         bind: "{{ 'jobs_bind' | aurora.cluster._read }}"
         environment: "{{ 'jobs_environment' | aurora.cluster._read }}"
-        limits: "{{ hostvars | aurora.cluster.setting(groups, 'aurora_scheduler_options') }}"
+        limits: # only these two: the other options may use the role's variables
+          max_tasks_per_job: "{{ (hostvars | aurora.cluster.setting(groups, 'aurora_scheduler_options')).max_tasks_per_job | default(omit) }}"
+          max_update_instance_failures: "{{ (hostvars | aurora.cluster.setting(groups, 'aurora_scheduler_options')).max_update_instance_failures
+            | default(omit) }}"
         only: "{{ 'jobs_only' | aurora.cluster._read or [] }}"
         remove: "{{ 'jobs_remove' | aurora.cluster._read }}"
         at_once: "{{ 'jobs_at_once' | aurora.cluster._read }}"

@@ -57,7 +57,8 @@ def play(installed, world, tmp_path):
     (tmp_path / ".netrc").write_text("machine 127.0.0.1 login ann password secret\n")
     (tmp_path / "clusters.json").write_text(json.dumps([{"name": "example", "scheduler_uri": world.url}]))
     host = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable, "ansible_become": False}
-    groups = {"devtools": {"hosts": {"here": host}}}
+    host["aurora_scheduler_options"] = {"max_tasks_per_job": 10, "backup_dir": "{{ aurora_scheduler_data_dir }}/b"}
+    groups = {name: {"hosts": {"here": host}} for name in ("devtools", "aurora_scheduler")}
     (tmp_path / "inventory.json").write_text(json.dumps({"aurora_cluster": {"children": groups}}))
     (tmp_path / "jobs").mkdir()
     environment = {**os.environ, "AURORA_CONFIG_ROOT": str(tmp_path), "ANSIBLE_NOCOLOR": "1", "HOME": str(tmp_path)}
