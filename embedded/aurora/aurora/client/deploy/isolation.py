@@ -21,7 +21,8 @@ class ProcessEndedError(Exception):
 def run_in_fork(function: Callable[[], Any], seconds: int) -> Any:
     """Return the result of a function, which must be plain data, from a child process. Raises ProcessEndedError."""
     sys.stdout.flush()
-    with open(os.memfd_create("result"), "w+", encoding="ascii") as result:  # a pipe would stay open in programs that the child leaves running
+    # A pipe would stay open in programs that the child leaves running.
+    with open(os.memfd_create("result"), "w+", encoding="ascii") as result:
         if not (pid := os.fork()):
             try:
                 result.write(json.dumps(function()))
