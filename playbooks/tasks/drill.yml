@@ -37,10 +37,8 @@
   when: __aurora_cluster_drill.hosts | length > 0 and not ansible_check_mode
   block:
     - name: Install the tools needed to isolate a machine
-      ansible.builtin.apt:
-        name: nftables
-        install_recommends: false
-        lock_timeout: 120
+      aurora.cluster.deb_packages:
+        packages: [nftables]
       when: __failure == 'cut-off' and inventory_hostname in __aurora_cluster_drill.hosts
 
     - name: Record the start time

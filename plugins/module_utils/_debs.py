@@ -16,6 +16,17 @@ MANIFEST = "SHA256SUMS"
 LISTED = re.compile(
     r"\\?(?P<sum>[0-9A-Fa-f]{64})[ \t][ *]?(?P<name>.+)|SHA(?:2-)?256 ?\((?P<tagged>.+)\)\s*=\s*(?P<tag>[0-9A-Fa-f]{64})"
 )
+# The options of deb_packages, for its action and its module.
+OPTIONS = {
+    "packages": {"type": "list", "elements": "str", "required": True},
+    "bring": {"type": "path"},
+    "path": {"type": "path", "default": "/var/lib/aurora-cluster/packages"},
+    "update": {"type": "bool", "default": False},
+    "masked": {"type": "list", "elements": "str", "default": []},
+    "fetch_only": {"type": "bool", "default": False},
+    "deployed": {"type": "bool", "default": False},
+    "replaces": {"type": "list", "elements": "str", "default": []},
+}
 
 
 def sha256(path: str) -> str:

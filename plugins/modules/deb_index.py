@@ -49,31 +49,12 @@ packages:
 """
 
 import os
-import re
 import tempfile
-import time
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils import _debs
+from ansible_collections.aurora.cluster.plugins.module_utils._apt.calls import Apt, Failed
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
-
-# Seconds to wait for another apt that reads its lists, as apt-daily.service does twice a day. apt itself waits for dpkg's lock only.
-PATIENCE = 120
-LOCKED = re.compile(r"^E: .*/lists/lock", re.MULTILINE)
-
-
-def read_lists(module: AnsibleModule, source: str) -> None:
-    """Have apt read the index of one source, and keep all other lists as they are."""
-    only = ("Dir::Etc::SourceParts=-", "APT::Get::List-Cleanup=0", f"Dir::Etc::SourceList={source}")
-    command = ["apt-get", "update", *(f"--option={option}" for option in only)]
-    until = time.monotonic() + PATIENCE
-    while True:
-        status, out, error = module.run_command(command, environ_update={"LC_ALL": "C.UTF-8"})
-        if not status:
-            return
-        if not LOCKED.search(error) or time.monotonic() > until:
-            module.fail_json(msg=error.strip() or out.strip(), cmd=command, rc=status, stdout=out, stderr=error)
-        time.sleep(2)
 
 
 def write(module: AnsibleModule, path: str, text: str) -> bool:
@@ -105,7 +86,10 @@ def main() -> None:
     if source:
         changed = write(module, source, f"deb [trusted=yes] file:{path} ./\n") or changed
         if not module.check_mode:
-            read_lists(module, source)
+            try:
+                Apt(module.run_command).refresh_source(source)
+            except Failed as error:
+                module.fail_json(msg=str(error))
     module.exit_json(changed=changed, packages=packages)
 
 

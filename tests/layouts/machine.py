@@ -235,6 +235,14 @@ def nft(_name: str, *words: str) -> int:
     return 0
 
 
+def apt_get(_name: str, *words: str) -> int:
+    """Install and remove packages. There are never updates."""
+    command, *names = [word for word in words if not word.startswith("-")]
+    if command in ("install", "remove", "purge") and not {"--simulate", "--download-only"} & {*words}:
+        apt({"name": names, "state": "present" if command == "install" else "absent"})
+    return 0
+
+
 def nothing(*_words: str) -> int:
     return 0
 
@@ -247,7 +255,8 @@ HANDLERS = {
     "systemd-run": systemd.run_later,
     "systemd-sysusers": add_users,
     "nft": nft,
-    **dict.fromkeys(["apt-get", "journalctl", "runuser"], nothing),
+    "apt-get": apt_get,
+    **dict.fromkeys(["apt-cache", "apt-mark", "journalctl", "runuser"], nothing),
 }
 
 # --- modules that are answered ----------------------------------------------------------------------------------------------------------------------

@@ -1,7 +1,8 @@
 ---
 - name: Update the package lists
-  ansible.builtin.apt:
-    update_cache: true
+  aurora.cluster.deb_packages:
+    packages: []
+    update: true
 
 - name: Rerun the checks on this computer
   ansible.builtin.include_tasks: _check.yml

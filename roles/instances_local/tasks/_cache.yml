@@ -1,12 +1,7 @@
 ---
 - name: Install missing tools
-  ansible.builtin.apt:
-    name: "{{ missing }}"
-    install_recommends: false
-    update_cache: true
-    cache_valid_time: 3600
-    # The package cache runs in an instance of our own, not in the one the package would start.
-    policy_rc_d: 101
+  aurora.cluster.deb_packages:
+    packages: "{{ missing }}"
   vars:
     missing: "{{ __instances_local_host_packages | difference(__instances_local_answer.facts.installed) }}"
   when: missing | length > 0

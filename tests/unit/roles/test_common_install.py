@@ -52,7 +52,7 @@ def test_a_package_of_another_name_waits_for_the_member_s_turn(tmp_path):
     }
     said = install(tmp_path, "true", apt, {}, seen, component="mesos_slave_executor")
     assert (tmp_path / "asked").exists(), said
-    assert "install --download-only" in (tmp_path / "asked").read_text()
+    assert "--download-only mesos=2" in (tmp_path / "asked").read_text()
 
 
 def install(tmp_path, query: str, apt: str, source: dict, *before: dict, component: str = "mesos_master") -> str:

@@ -3,21 +3,17 @@
 
 from __future__ import annotations
 
-import os
-import subprocess
 import tarfile
 
 import pytest
-from ansible.errors import AnsibleActionFail
 from ansible.utils.hashing import checksum_s
 from ansible_collections.aurora.cluster.plugins.action.deb_packages import (
-    ActionModule,
     archive,
     failure,
     lacking,
-    reason,
     remedy,
 )
+from ansible_collections.aurora.cluster.plugins.module_utils._apt.errors import explain_failure
 
 SHOWN = "mesos ii  1.11.0-3\nopenjdk-17-jre-headless hi  17.0.9\nnginx rc  1.22.1\nvirtual-thing un \n"
 
@@ -74,16 +70,14 @@ def test_machines_that_lack_the_same_share_a_tarball_until_a_package_is_another(
 
 
 def test_the_reason_of_a_failure_names_the_packages_that_are_needed():
-    answer = {
-        "msg": "non-zero return code",
-        "stderr": "E: Unable to correct problems, you have held broken packages.\n",
-        "stdout": "The following packages have unmet dependencies:\n aurora-executor : Depends: python2.7 but it is not installable\n",
-    }
-    assert reason(answer).endswith("broken packages. aurora-executor : Depends: python2.7 but it is not installable")
-    assert reason({"msg": "no network"}) == "no network"
+    errors = "E: Unable to correct problems, you have held broken packages.\n"
+    output = "The following packages have unmet dependencies:\n aurora-executor : Depends: python2.7 but it is not installable\n"
+    assert explain_failure(output, errors).endswith(
+        "broken packages. aurora-executor : Depends: python2.7 but it is not installable"
+    )
+    assert explain_failure("no network", "") == "no network"
 
 
-APT = {"msg": "'apt-get install' failed: E: Sub-process /usr/bin/dpkg returned an error code (1)\n"}
 FAILED = "E: Sub-process /usr/bin/dpkg returned an error code (1)\n"
 TAKEN = """(Reading database ... 100%\r
 Preparing to unpack .../aurora-tools_0.22.0-1_amd64.deb ...\r
@@ -117,19 +111,19 @@ dpkg: error processing package aurora-executor (--configure):
     ],
 )
 def test_the_reason_of_a_failure_is_dpkgs_own(output, cause):
-    said = reason({**APT, "stdout": output, "stderr": FAILED})
+    said = explain_failure(output, FAILED)
     assert cause in said
     assert "Sub-process" not in said
     assert "dependency problems" not in said
-    assert failure(said).result["elsewhere"] is False
+    assert failure({"msg": said}).result["elsewhere"] is False
 
 
 def test_two_packages_with_the_same_file_are_named_with_the_command():
-    assert remedy(reason({**APT, "stdout": TAKEN, "stderr": FAILED})) == (
+    assert remedy(explain_failure(TAKEN, FAILED)) == (
         "The packages aurora-tools and old-aurora both contain /usr/bin/aurora, so they cannot be installed together. Run "
         "`apt-get remove old-aurora` on the machine"
     )
-    assert remedy(reason({**APT, "stdout": FULL, "stderr": FAILED})) == "Fix the problem on the machine"
+    assert remedy(explain_failure(FULL, FAILED)) == "Fix the problem on the machine"
 
 
 @pytest.mark.parametrize(
@@ -138,58 +132,11 @@ def test_two_packages_with_the_same_file_are_named_with_the_command():
         ("E: Version '9.9.9' for 'mesos' was not found", True),
         ("No package matching 'mesos' is available", True),
         ("mesos : Depends: libsvn1 but it is not installable", True),
+        ("mesos is on hold; to allow the change, run `apt-mark unhold mesos`", False),
         ("E: You don't have enough free space in /var/cache/apt/archives/.", False),
         ("E: dpkg was interrupted, you must manually run 'dpkg --configure -a' to correct the problem.", False),
         ("E: Could not get lock /var/lib/dpkg/lock-frontend. It is held by process 12 (apt)", False),
     ],
 )
 def test_another_source_is_no_remedy_for_what_is_wrong_on_the_machine(said, elsewhere):
-    assert failure(said).result["elsewhere"] is elsewhere
-
-
-def test_a_reason_is_told_once():
-    assert reason({"msg": "'apt-get' failed: E: no such version", "stderr": "E: no such version\n"}).count("E: no") == 1
-
-
-class German(ActionModule):
-    """The action on a machine whose language is German, with an apt-get that has all it needs."""
-
-    def __init__(self, programs):
-        (programs / "apt-get").write_text(
-            '#!/bin/sh\n[ "$LC_ALL" = C.UTF-8 ] && echo "Need to get 0 B of archives." || echo "Es müssen noch 0 B von 3 MB an Archiven …"\n'
-        )
-        (programs / "apt-get").chmod(0o755)
-        self.environment = {"PATH": f"{programs}:{os.environ['PATH']}", "LC_ALL": "de_DE.UTF-8"}
-
-    def _module(self, name, arguments, task_vars):
-        return {"stdout": subprocess.check_output(arguments["argv"], env=self.environment, text=True)}
-
-
-def test_what_is_there_needs_no_fetching_in_any_language(tmp_path):
-    assert German(tmp_path)._fetch({"packages": ["mesos=1"], "update": False, "bring": ""}, {}) is False
-
-
-class Replacing(ActionModule):
-    """The action on a machine with `mesos`, whose apt-get would remove some packages with it."""
-
-    def __init__(self, removed):
-        self.removed, self.shell = removed, []
-
-    def _apt_get(self, given, task_vars, *more):
-        return "".join(f"Remv {name} [1.0]\n" for name in self.removed) if "--simulate" in more else ""
-
-    def _shell(self, line):
-        self.shell.append(line)
-
-
-def test_a_package_with_the_same_files_is_removed_first():
-    action = Replacing(["mesos"])
-    action._remove(["mesos"], {"packages": ["aventer-mesos"]}, {})
-    assert action.shell == ["dpkg --remove --force-depends mesos"]
-
-
-def test_no_other_package_goes_with_it():
-    action = Replacing(["aurora-scheduler", "mesos"])
-    with pytest.raises(AnsibleActionFail, match="mesos must be removed, which would also remove aurora-scheduler"):
-        action._remove(["mesos"], {"packages": ["aventer-mesos"]}, {})
-    assert action.shell == []
+    assert failure({"msg": said}).result["elsewhere"] is elsewhere

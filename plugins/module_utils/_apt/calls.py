@@ -1,0 +1,160 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Run apt-get and dpkg so that they wait for locks, ask nothing, keep changed settings, and report why they failed."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import re
+import time
+from collections.abc import Callable, Iterator
+from typing import NamedTuple
+
+from ansible_collections.aurora.cluster.plugins.module_utils._apt.errors import explain_failure
+from ansible_collections.aurora.cluster.plugins.module_utils._listening import read
+from ansible_collections.aurora.cluster.plugins.module_utils._logins import remove_logins
+
+ENVIRONMENT = {
+    "LC_ALL": "C.UTF-8",
+    "LANGUAGE": "C",
+    "DEBIAN_FRONTEND": "noninteractive",
+    "APT_LISTCHANGES_FRONTEND": "none",
+    "APT_LISTBUGS_FRONTEND": "none",
+}
+KEEP_SETTINGS = ("--force-confdef", "--force-confold")
+# Without Pattern-Only, apt-get takes an unknown name with a dot for a regular expression.
+OPTIONS = (*(f"Dpkg::Options::={option}" for option in KEEP_SETTINGS), "APT::Cmd::Pattern-Only=true")
+# apt's own DPkg::Lock::Timeout covers neither the lock of the lists nor that of the downloads.
+PATIENCE, PAUSE = 600, 1
+LOCKED = re.compile(r"^E: Could not get lock |^dpkg: error: .* locked by another process", re.MULTILINE)
+FRONTEND_LOCK = "/var/lib/dpkg/lock-frontend"
+POLICY = "/usr/sbin/policy-rc.d"
+NO_STARTS = "#!/bin/sh\n# aurora.cluster is installing packages.\nexit 101\n"
+COMPLETE = {"installed", "config-files", "not-installed"}  # states of a package that is not installed in part
+# In the table of `apt-cache policy`: " *** 1.0 500" is a version with its priority, and the lines below it are its sources.
+VERSION = re.compile(r"^ (?:\*\*\*|   ) (\S+) (-?\d+).*\n((?: {6,}.*\n?)*)", re.MULTILINE)
+
+
+class Failed(Exception):
+    """A command failed, or must not run. The text says why."""
+
+
+class Offer(NamedTuple):
+    """The versions of a package. priorities: version -> its priority by the machine's pins, newest first. sources: version -> its archives."""
+
+    installed: str
+    candidate: str
+    priorities: dict[str, int]
+    sources: dict[str, set[str]]
+
+
+def is_locked(path: str) -> bool:
+    """Return whether another process holds a lock, without taking it."""
+    try:
+        with open(path, "rb") as stream:
+            os.lockf(stream.fileno(), os.F_TEST, 0)
+    except FileNotFoundError:
+        return False
+    except (BlockingIOError, PermissionError):
+        return True
+    return False
+
+
+@contextlib.contextmanager
+def prevent_starts() -> Iterator[None]:
+    """Keep packages from starting or restarting daemons. The machine's own policy comes back afterwards, also after an interrupted run."""
+    until = time.monotonic() + PATIENCE
+    # The policy would also apply to an installation that is running now.
+    while is_locked(FRONTEND_LOCK) and time.monotonic() < until:
+        time.sleep(PAUSE)
+    saved = f"{POLICY}.aurora-cluster"
+    if os.path.lexists(POLICY) and read(POLICY) != NO_STARTS:
+        os.replace(POLICY, saved)
+    try:
+        with open(POLICY, "w", encoding="utf-8") as stream:
+            stream.write(NO_STARTS)
+        os.chmod(POLICY, 0o755)  # noqa: S103 # a program
+        yield
+    finally:
+        if os.path.lexists(saved):
+            os.replace(saved, POLICY)
+        elif os.path.exists(POLICY):
+            os.remove(POLICY)
+
+
+class Apt:
+    """apt on this machine. run: AnsibleModule.run_command. options: further settings of apt, as NAME=VALUE."""
+
+    def __init__(self, run: Callable, *options: str) -> None:
+        self.run = run
+        self.options = [f"--option={option}" for option in (*OPTIONS, *options)]
+
+    def call(self, *words: str, may_fail: bool = False) -> str:
+        """Return the output of a command, which is repeated while another process holds one of the locks."""
+        until = time.monotonic() + PATIENCE
+        while True:
+            status, output, errors = self.run([*words], environ_update=ENVIRONMENT)
+            locked = bool(status and LOCKED.search(errors))
+            if not locked or time.monotonic() >= until:
+                break
+            time.sleep(PAUSE)
+        if locked or (status and not may_fail):
+            command = " ".join(word for word in words if not word.startswith("--option"))
+            waited = f" after waiting {PATIENCE} s for another process" if locked else ""
+            raise Failed(remove_logins(f"`{command}` failed{waited}: {explain_failure(output, errors)}"))
+        return output
+
+    def get(self, *words: str, may_fail: bool = False) -> str:
+        """Run apt-get."""
+        return self.call("apt-get", *self.options, *words, may_fail=may_fail)
+
+    def refresh(self, strict: bool = False) -> None:
+        """Update the package lists. strict: whether an archive that does not answer is an error."""
+        self.get("update", *(["--option=APT::Update::Error-Mode=any"] if strict else []))
+
+    def refresh_source(self, source: str) -> None:
+        """Update the lists of one file of sources, and keep all other lists."""
+        only = ("Dir::Etc::SourceParts=-", "APT::Get::List-Cleanup=0", f"Dir::Etc::SourceList={source}")
+        self.get("update", *(f"--option={option}" for option in only))
+
+    def find_offers(self, names: list[str]) -> dict[str, Offer]:
+        """Return package -> its versions. Unknown packages are left out."""
+        output = self.call("apt-cache", *self.options, "policy", *names) if names else ""
+        found = {}
+        for name, text in re.findall(r"^(\S+):\n((?: .*\n?)*)", output, re.MULTILINE):
+            rows = VERSION.findall(text)
+            named = dict(re.findall(r"^  (Installed|Candidate): ([^(\s]\S*)", text, re.MULTILINE))
+            found[name] = Offer(
+                named.get("Installed", ""),
+                named.get("Candidate", ""),
+                {version: int(priority) for version, priority, _sources in rows},
+                {
+                    version: {line.split(None, 1)[1].strip() for line in sources.splitlines()}
+                    for version, _priority, sources in rows
+                },
+            )
+        return found
+
+    def list_holds(self) -> list[str]:
+        """Return the packages that are on hold."""
+        return self.call("apt-mark", "showhold").split()
+
+    def list_states(self) -> dict[str, str]:
+        """Return package -> its state for dpkg, such as installed or config-files."""
+        output = self.call("dpkg-query", "--show", "--showformat=${Package} ${db:Status-Status}\\n")
+        rows = sorted(
+            map(str.split, output.splitlines()), key=lambda row: (row[1] not in COMPLETE, row[1] == "installed")
+        )
+        return {row[0]: row[1] for row in rows}  # of several architectures, the last in this order counts
+
+    def is_interrupted(self) -> bool:
+        """Return whether packages are installed only in part."""
+        journal = "/var/lib/dpkg/updates"
+        left = os.path.isdir(journal) and any(name.isdigit() for name in os.listdir(journal))
+        return left or not {*self.list_states().values()} <= COMPLETE
+
+    def repair(self) -> None:
+        """Finish an interrupted installation."""
+        self.call("dpkg", "--configure", "--pending", *KEEP_SETTINGS, may_fail=True)
+        self.get("--assume-yes", "--fix-broken", "install")
