@@ -28,7 +28,7 @@ options:
     type: bool
     default: false
   only_security:
-    description: Whether to take only updates from Debian's security archive, and what they need.
+    description: Whether to take only updates from the distribution's security archive, and what they need.
     type: bool
     default: false
   versions:
@@ -73,6 +73,11 @@ held:
   returned: when O(state=listed)
   type: list
   elements: str
+missed_fixes:
+  description: The packages in RV(held) whose update is for security, each with the reason why it is not installed.
+  returned: when O(state=listed)
+  type: dict
+  version_added: 1.0.0
 interrupted:
   description: Whether an installation was interrupted.
   returned: when O(state=listed)
@@ -118,13 +123,15 @@ import re
 import shutil
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.aurora.cluster.plugins.module_utils._apt.calls import Failed
+from ansible_collections.aurora.cluster.plugins.module_utils._apt.packages import list_removed
 from ansible_collections.aurora.cluster.plugins.module_utils._computer import computer
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 from ansible_collections.aurora.cluster.plugins.module_utils._listening import read
-from ansible_collections.aurora.cluster.plugins.module_utils._look.look import our_units
+from ansible_collections.aurora.cluster.plugins.module_utils._look.look import our_units, packages
 from ansible_collections.aurora.cluster.plugins.module_utils._look.unit import Run
 from ansible_collections.aurora.cluster.plugins.module_utils._updates import reasons, room, simulation, sources
-from ansible_collections.aurora.cluster.plugins.module_utils._updates.apt import Apt, Failed
+from ansible_collections.aurora.cluster.plugins.module_utils._updates.upgrade import Upgrade
 
 NOTE = "/var/lib/aurora-cluster/update.json"
 SOURCES = "/var/lib/aurora-cluster/former-apt-sources"
@@ -165,24 +172,23 @@ def reboot_reasons(run: Run, container: str) -> list[str]:
     if begun().get("installed") == computer():
         found.append(f"{begun()['release']} was installed after the last boot")
     if not container:
-        form = "--showformat=${Package} ${db:Status-Status} ${Version}\\n"
-        _status, output, _errors = run(["dpkg-query", "--show", form, "linux-image-[0-9]*"])
-        images = {
-            row[0]: row[2] for row in map(str.split, output.splitlines()) if len(row) == 3 and row[1] == "installed"
-        }
-        found.append(
-            reasons.kernel(
-                os.uname().version, images, lambda one, two: not run(["dpkg", "--compare-versions", one, "gt", two])[0]
-            )
-        )
+        images, system = packages(run, ["linux-image-[0-9]*", "linux-image-unsigned-[0-9]*"]), os.uname()
+
+        def is_newer(one: str, two: str) -> bool:
+            return not run(["dpkg", "--compare-versions", one, "gt", two])[0]
+
+        if "-Ubuntu" in system.version:
+            found.append(reasons.find_ubuntu_kernel(system.release, images, is_newer))
+        else:
+            found.append(reasons.kernel(system.version, images, is_newer))
     return [reason for reason in found if reason]
 
 
-def listed(module: AnsibleModule, apt: Apt) -> dict:
+def listed(module: AnsibleModule, upgrade: Upgrade) -> dict:
     """Return all that the module tells."""
-    interrupted, container = apt.interrupted(), reasons.container()
+    interrupted, container = upgrade.apt.is_interrupted(), reasons.container()
     try:
-        said = apt.simulate()
+        said = upgrade.simulate()
     except Failed:
         if not interrupted:
             raise
@@ -191,8 +197,9 @@ def listed(module: AnsibleModule, apt: Apt) -> dict:
     return {
         "updates": updates,
         "held": simulation.held(said),
+        "missed_fixes": upgrade.explain_missed_fixes(simulation.held(said)),
         "interrupted": interrupted,
-        "lacking": room.lacking(apt.needs(), updates) if updates else [],
+        "lacking": room.lacking(upgrade.needs(), updates) if updates else [],
         "reboot": reboot_reasons(module.run_command, container),
         "daemons": outdated(module.run_command),
         "container": container,
@@ -202,23 +209,23 @@ def listed(module: AnsibleModule, apt: Apt) -> dict:
     }
 
 
-def begin(apt: Apt, release: str, versions: dict[str, str]) -> None:
+def begin(upgrade: Upgrade, release: str, versions: dict[str, str]) -> None:
     """Download everything, and note that the update has begun. If that fails, the machine is as before."""
     new, old = not begun(), codename()
     if new:
         note(release=release)
     try:
-        if apt.interrupted():
-            apt.repair()
+        if upgrade.apt.is_interrupted():
+            upgrade.apt.repair()
         if release and release != old:
             sources.change(old, release, SOURCES)
-            apt.refresh()
-        said = apt.simulate()
-        if lost := [name for name in simulation.removed(said) if name in versions]:
+            upgrade.apt.refresh(strict=True)
+        said = upgrade.simulate()
+        if lost := [name for name in list_removed(said) if name in versions]:
             raise Failed(f"the updates would remove {', '.join(lost)}, which the cluster needs")
-        if lacking := room.lacking(apt.needs(), simulation.updates(said)):
+        if lacking := room.lacking(upgrade.needs(), simulation.updates(said)):
             raise Failed(" ".join(lacking))
-        apt.download()
+        upgrade.download()
     except Failed:
         if new:
             sources.put_back(SOURCES)
@@ -241,21 +248,21 @@ def main() -> None:
     wanted = module.params
     # An upgrade to the next release that was interrupted goes on, whatever is wanted now.
     release = begun().get("release") or wanted["release"]
-    apt = Apt(module.run_command, wanted["versions"], wanted["only_security"], release)
+    upgrade = Upgrade(module.run_command, module.tmpdir, wanted["versions"], wanted["only_security"], bool(release))
     try:
         if wanted["refresh"]:
-            apt.refresh()
+            upgrade.apt.refresh(strict=True)
         if wanted["state"] == "listed":
-            module.exit_json(changed=False, **listed(module, apt))
+            module.exit_json(changed=False, **listed(module, upgrade))
         if module.check_mode:
             module.exit_json(changed=True)
         if wanted["state"] == "begun":
-            begin(apt, release, wanted["versions"])
+            begin(upgrade, release, wanted["versions"])
         elif wanted["state"] == "installed":
-            if apt.interrupted():
-                apt.repair()
-            apt.simulate()  # writes what keeps packages at their version
-            apt.install()
+            if upgrade.apt.is_interrupted():
+                upgrade.apt.repair()
+            upgrade.simulate()  # writes what keeps packages at their version
+            upgrade.install()
             if release:
                 note(release=release, installed=computer())
         else:

@@ -7,7 +7,7 @@ from __future__ import annotations
 import glob
 import os
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 
 from ansible_collections.aurora.cluster.plugins.module_utils._listening import read
 
@@ -30,6 +30,18 @@ def kernel(running: str, images: dict[str, str], newer: Callable[[str, str], boo
     version = re.search(r" Debian (\S+)", running)
     later = [name for name, other in images.items() if version and newer(other, version[1])]
     return f"kernel {images[later[-1]]} is installed, but {version[1]} is running" if version and later else ""
+
+
+def find_ubuntu_kernel(release: str, images: Iterable[str], newer: Callable[[str, str], bool]) -> str:
+    """Return a sentence if a newer kernel of the running flavour is installed. Ubuntu names the version only in the release (uname -r)."""
+    running = re.fullmatch(r"([\d.]+-\d+)-(.+)", release)
+    if not running:
+        return ""
+    installed = [
+        re.fullmatch(rf"linux-image-(?:unsigned-)?([\d.]+-\d+)-{re.escape(running[2])}", name) for name in images
+    ]
+    later = [found[1] for found in installed if found and newer(found[1], running[1])]
+    return f"kernel {later[-1]} is installed, but {running[1]} is running" if later else ""
 
 
 def required(root: str = "/") -> str:

@@ -4,8 +4,8 @@
 
 from __future__ import annotations
 
-import fnmatch
 import re
+from collections.abc import Iterable
 
 # "Inst libssl3 [3.0.15-1] (3.0.17-1 Debian:12.12/oldstable, Debian-Security:12/oldstable-security [amd64])"; a new package has no first version.
 INSTALLS = re.compile(
@@ -29,11 +29,6 @@ def updates(text: str) -> list[dict]:
     ]
 
 
-def removed(text: str) -> list[str]:
-    """Return the packages that would be removed."""
-    return re.findall(r"^Remv (\S+)", text, re.MULTILINE)
-
-
 def held(text: str) -> list[str]:
     """Return the packages that have an update and would not get it."""
     found = HELD.search(text)
@@ -52,26 +47,18 @@ def needs(text: str) -> dict[str, int]:
     return {"download": size(text, "Need to get"), "installed": more}
 
 
-def outside(found: list[dict], versions: dict[str, str]) -> list[str]:
-    """Return the packages whose new version is not one that the inventory wants; these are not updated."""
-    return [
-        update["name"]
-        for update in found
-        if update["old"] and not fnmatch.fnmatchcase(update["new"], versions.get(update["name"]) or "*")
-    ]
+def list_upgraded(text: str) -> list[str]:
+    """Return the installed packages that would get another version."""
+    return [update["name"] for update in updates(text) if update["old"]]
 
 
-def preferences(own: str, installed: dict[str, str], only_security: bool) -> str:
-    """Return apt's preferences: those of the machine, and what keeps packages at their version, or all that is not for security."""
-    stanzas = [own.strip()] if own.strip() else []
-    stanzas += [
-        f"Package: {name}\nPin: version {version}\nPin-Priority: 1001" for name, version in sorted(installed.items())
-    ]
-    if only_security:
-        # Below 100, the priority of what is installed, a package comes only if another one needs it.
-        stanzas += [
-            "Package: *\nPin: release l=*Security*\nPin-Priority: 500",
-            "Package: *\nPin: release l=*\nPin-Priority: 50",
-            'Package: *\nPin: origin "*"\nPin-Priority: 50',
-        ]
-    return "".join(f"{stanza}\n\n" for stanza in stanzas)
+def list_security_archives(policy: str) -> set[str]:
+    """Return the security archives in the output of `apt-cache policy`. Debian marks them by label and suite, and Ubuntu only by suite."""
+    archives = re.findall(r"^ *-?\d+ (.+)\n +release (.*)", policy, re.MULTILINE)
+    return {name.strip() for name, fields in archives if re.search(r"(?:^|,)[al]=[^,]*security", fields, re.IGNORECASE)}
+
+
+def preferences(own: str, forbidden: Iterable[tuple[str, str]]) -> str:
+    """Return apt's preferences: the forbidden (package, version), then those of the machine. The first pin of a version counts."""
+    stanzas = [f"Package: {name}\nPin: version {version}\nPin-Priority: -1" for name, version in sorted(forbidden)]
+    return "".join(f"{stanza}\n\n" for stanza in [*stanzas, own.strip()] if stanza)

@@ -162,7 +162,15 @@ def notes(looks: Mapping[str, Mapping[str, Any]], rows: list[Row], controller: s
             f"Containers: {join_names(containers)}. Containers share the host's kernel and a reboot restarts only the container, so update the host as well."
         )
     if held := sorted({name for seen in looks.values() for name in seen["held"]}):
-        found.append(f"Packages on hold (not updated): {', '.join(held)}.")
+        found.append(f"Packages on hold or kept back by apt (not updated): {', '.join(held)}.")
+    missed: dict[tuple[str, str], list[str]] = {}
+    for host, seen in looks.items():
+        for fix in seen["missed_fixes"].items():
+            missed.setdefault(fix, []).append(host)
+    found += [
+        f"The security update of {name} is not installed on {join_names(hosts)}: {why}."
+        for (name, why), hosts in missed.items()
+    ]
     if here := [row.host for row in rows if "no reboot" in row.does]:
         found.append(
             f"{here[0]} will not be rebooted because this playbook is running on it. Drain and reboot it manually afterwards, then run this again."

@@ -22,6 +22,13 @@ def test_a_newer_kernel_is_a_reason():
     assert reasons.kernel("#1 SMP my own", images, newer) == ""  # nobody can tell
 
 
+def test_a_newer_kernel_of_ubuntu_is_a_reason():
+    images = ["linux-image-6.8.0-45-generic", "linux-image-6.8.0-47-generic", "linux-image-6.8.0-99-aws"]
+    said = reasons.find_ubuntu_kernel("6.8.0-45-generic", images, newer)
+    assert said == "kernel 6.8.0-47 is installed, but 6.8.0-45 is running"
+    assert reasons.find_ubuntu_kernel("6.8.0-47-generic", images, newer) == ""
+
+
 def test_packages_ask_for_a_reboot(tmp_path):
     assert reasons.required(str(tmp_path)) == ""
     (tmp_path / "run").mkdir()

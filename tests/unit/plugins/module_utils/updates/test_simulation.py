@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+from ansible_collections.aurora.cluster.plugins.module_utils._apt.packages import list_removed
 from ansible_collections.aurora.cluster.plugins.module_utils._updates import simulation
 
 SAID = """Reading package lists...
@@ -28,7 +29,7 @@ def test_updates_are_read_with_their_archives():
         ("linux-image-6.1.0-40-amd64", "", "6.1.153-1", True),
         ("own", "1.0", "1.1", False),
     ]
-    assert simulation.removed(SAID) == ["exim4-base"]
+    assert list_removed(SAID) == ["exim4-base"]
     assert simulation.held(SAID) == ["linux-image-amd64", "zookeeper", "libzookeeper-java"]
     assert simulation.held("Reading package lists...\n") == []
 
@@ -42,20 +43,3 @@ def test_sizes_are_bytes():
         "download": 0,
         "installed": 0,
     }
-
-
-def test_packages_keep_the_versions_of_the_inventory():
-    found = simulation.updates(SAID)
-    assert simulation.outside(found, {"own": "1.0", "tzdata": "202*", "libssl3": ""}) == ["own"]
-
-
-def test_preferences_add_to_those_of_the_machine():
-    text = simulation.preferences(
-        "Package: a\nPin: version 1\nPin-Priority: 1\n", {"mesos": "1.11.0-3"}, only_security=False
-    )
-    assert (
-        text
-        == "Package: a\nPin: version 1\nPin-Priority: 1\n\nPackage: mesos\nPin: version 1.11.0-3\nPin-Priority: 1001\n\n"
-    )
-    assert simulation.preferences("", {}, only_security=False) == ""
-    assert "Pin: release l=*Security*" in simulation.preferences("", {}, only_security=True)

@@ -23,7 +23,7 @@ def seen(**more):
     """A machine without anything to do."""
     return {
         "updates": [], "held": [], "interrupted": False, "lacking": [], "reboot": [], "daemons": {}, "container": "", "codename": "bookworm", "begun": {},
-        "computer": "another", **more,
+        "computer": "another", "missed_fixes": {}, **more,
     }  # fmt: skip
 
 
@@ -137,11 +137,14 @@ def test_one_machine_cannot_accept_the_outage_of_another():
 
 def test_the_table_tells_containers_held_packages_and_the_controller():
     looks = {
-        "agent1": seen(updates=[UPDATE], container="lxc", held=["zookeeper"]),
+        "agent1": seen(
+            updates=[UPDATE], container="lxc", held=["zookeeper"], missed_fixes={"zookeeper": "it is on hold"}
+        ),
         "core1": seen(reboot=["a kernel"], computer="here"),
     }
     said = "\n".join(plan(looks)["table"])
     assert "1 update, 1 for security (libssl3)" in said
     assert "Containers: agent1." in said
-    assert "Packages on hold (not updated): zookeeper." in said
+    assert "kept back by apt (not updated): zookeeper." in said
+    assert "The security update of zookeeper is not installed on agent1: it is on hold." in said
     assert "core1 will not be rebooted because this playbook is running on it" in said

@@ -1,0 +1,122 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The real apt and dpkg in a directory: locks, pins, holds and failing scripts."""
+
+from __future__ import annotations
+
+import fcntl
+from pathlib import Path
+
+import pytest
+from ansible_collections.aurora.cluster.plugins.module_utils._apt import calls, packages
+from ansible_collections.aurora.cluster.plugins.module_utils._apt.calls import Apt, Failed
+from doubles.apt_root import AptRoot, run_command
+
+
+@pytest.fixture
+def machine(tmp_path, monkeypatch):
+    return AptRoot(tmp_path, monkeypatch)
+
+
+@pytest.mark.parametrize(
+    "path", ["lib/apt/lists/lock", "cache/apt/archives/lock", "lib/dpkg/lock", "lib/dpkg/lock-frontend"]
+)
+def test_each_lock_is_waited_for(machine, path):
+    machine.publish("main", ("tool", "1"))
+    refused = []
+    with open(machine.root / "var" / path, "w") as lock:
+        fcntl.lockf(lock, fcntl.LOCK_EX)
+
+        def run_and_unlock(words, **more):
+            answer = run_command(words, **more)
+            if answer[0]:
+                refused.append(answer[2])
+                fcntl.lockf(lock, fcntl.LOCK_UN)
+            return answer
+
+        Apt(run_and_unlock).refresh()
+        Apt(run_and_unlock).get("install", "--assume-yes", "tool")
+    assert len(refused) == 1
+    assert machine.list_versions() == {"tool": "1"}
+
+
+def test_a_lock_that_stays_is_reported(machine, monkeypatch):
+    monkeypatch.setattr(calls, "PATIENCE", 0)
+    with open(machine.root / "var/lib/apt/lists/lock", "w") as lock:
+        fcntl.lockf(lock, fcntl.LOCK_EX)
+        with pytest.raises(Failed, match=r"after waiting 0 s.*held by process"):
+            machine.apt.refresh()
+
+
+def test_the_lines_of_a_failed_script_are_shown(machine):
+    script = 'echo "The disk is gone." >&2; for n in 1 2 3 4 5; do echo "advice $n"; done; exit 1'
+    machine.publish("main", ("tool", "1", "", script))
+    with pytest.raises(Failed, match=r"The disk is gone\..*exit status 1") as error:
+        packages.install(machine.apt, ["tool"])
+    assert "advice 5" in str(error.value)
+    with pytest.raises(Failed, match=r"The disk is gone\."):
+        machine.apt.repair()
+
+
+def test_daemons_do_not_start_and_the_policy_of_the_machine_comes_back(machine):
+    policy = Path(calls.POLICY)
+    policy.write_text("of the machine")
+    machine.publish("main", ("tool", "1", "", f"{policy}; [ $? = 101 ]"))
+    packages.install(machine.apt, ["tool"])
+    assert policy.read_text() == "of the machine"
+
+    # An interrupted run leaves this behind.
+    policy.rename(f"{policy}.aurora-cluster")
+    policy.write_text(calls.NO_STARTS)
+    packages.install(machine.apt, ["tool"])
+    assert [path.read_text() for path in policy.parent.iterdir()] == ["of the machine"]
+
+
+def test_versions_follow_the_pins(machine):
+    machine.publish("main", ("tool", "1.1"), ("tool", "1.2"), ("tool", "2.0"))
+    assert packages.choose_missing(machine.apt, ["tool=1.*"]) == ["tool=1.2"]
+    machine.write("etc/apt/preferences.d/own", "Package: tool\nPin: version 1.2\nPin-Priority: -1\n")
+    assert packages.choose_missing(machine.apt, ["tool=1.*"]) == ["tool=1.1"]
+    with pytest.raises(Failed, match=r"A pin .* forbids tool 1\.2"):
+        packages.install(machine.apt, ["tool=1.2"])
+    machine.write("etc/apt/preferences.d/own", "Package: tool\nPin: version 1.1\nPin-Priority: 1001\n")
+    with pytest.raises(Failed, match=r"forbids tool 2\.0"):
+        packages.install(machine.apt, ["tool=2.*"])
+
+
+def test_a_held_package_keeps_its_version(machine):
+    machine.install(("tool", "1"))
+    machine.publish("main", ("tool", "2"), ("other", "1"))
+    machine.hold("tool")
+    with pytest.raises(Failed, match="apt-mark unhold tool"):
+        packages.install(machine.apt, ["tool=2"])
+    packages.install(machine.apt, ["tool", "other"])
+    assert machine.list_versions() == {"tool": "1", "other": "1"}
+
+
+def test_a_download_happens_once_in_any_language(machine, monkeypatch):
+    monkeypatch.setenv("LANGUAGE", "de")
+    machine.publish("main", ("tool", "1"))
+    assert [packages.download(machine.apt, ["tool"]) for _run in range(2)] == [True, False]
+    assert machine.list_versions() == {}
+
+
+def test_a_package_with_the_same_files_is_removed_but_no_other(machine):
+    machine.install(("mesos", "1"), ("scheduler", "1", "mesos"))
+    machine.publish("main", ("clusterd", "1"))
+    with pytest.raises(packages.Needed, match="mesos must be removed, which would also remove scheduler"):
+        packages.make_way(machine.apt, ["clusterd"], ["mesos"])
+    assert "mesos" in machine.list_versions()
+    packages.remove(machine.apt, ["scheduler"])
+    packages.make_way(machine.apt, ["clusterd"], ["mesos"])
+    assert machine.list_versions() == {}
+
+
+def test_a_removal_leaves_held_and_needed_packages(machine):
+    machine.install(
+        ("lib", "1"), ("theirs", "1", "lib"), ("base", "1"), ("held", "1", "base"), ("a", "1"), ("b", "1", "a")
+    )
+    machine.hold("held")
+    removed, kept = packages.remove(machine.apt, ["lib", "base", "held", "a", "b", "unknown"], purge=True)
+    assert removed == ["a", "b"]
+    assert kept == {"lib": "it is needed by theirs", "held": "it is on hold", "base": "it is needed by held"}
+    assert sorted(machine.list_versions()) == ["base", "held", "lib", "theirs"]
