@@ -42,6 +42,7 @@
         refresh: true
         only_security: "{{ __aurora_cluster_wishes[inventory_hostname].only_security }}"
         versions: "{{ __aurora_cluster_wishes[inventory_hostname].versions }}"
+        release: "{{ __aurora_cluster_wishes[inventory_hostname].release }}"
       environment: "{{ __proxy }}"
       register: __aurora_cluster_waiting
       when: inventory_hostname in __aurora_cluster_chosen

@@ -8,6 +8,7 @@
       only_security: "{{ __row.wish.only_security }}"
       versions: "{{ __row.wish.versions }}"
       release: "{{ __row.release }}"
+      packages: "{{ omit if __row.packages is none else __row.packages }}"
   block:
     - name: Check that the other members can maintain quorum
       ansible.builtin.include_role:
@@ -15,6 +16,16 @@
         tasks_from: quorum
       loop: "{{ __row.needs }}"
       loop_control: {loop_var: _common_component}
+
+    - name: "Install the updates of the present release on {{ inventory_hostname }}"
+      aurora.cluster.machine_updates:
+        state: installed
+        versions: "{{ __row.wish.versions }}"
+        packages: "{{ omit if __row.packages is none else __row.packages }}"
+      environment: "{{ __proxy }}"
+      async: 14400
+      poll: 2
+      when: __row.prepare
 
     - name: "Download the updates on {{ inventory_hostname }}"
       aurora.cluster.machine_updates:

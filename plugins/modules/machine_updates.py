@@ -35,8 +35,15 @@ options:
     description: Packages with the versions that are allowed, with C(*) for any characters. Such a package gets no other version.
     type: dict
     default: {}
+  packages:
+    description: The installed packages that may be updated. All by default.
+    type: list
+    elements: str
+    version_added: 1.0.0
   release:
-    description: The codename of the next Debian release, to upgrade the machine to it.
+    description:
+      - The codename of the next Debian release, to upgrade the machine to it. O(only_security) and O(packages) do not apply to the upgrade.
+      - The module fails if packages would be kept back, if the machine reports another release afterwards, or if a reboot would rename a network interface.
     type: str
     default: ""
 extends_documentation_fragment:
@@ -107,6 +114,23 @@ codename:
   returned: when O(state=listed)
   type: str
   sample: bookworm
+releases_ahead:
+  description: By how many releases apt's sources are newer than the machine.
+  returned: when O(state=listed)
+  type: int
+  version_added: 1.0.0
+obstacles:
+  description: A sentence for each reason why the machine must not be updated, or upgraded to O(release).
+  returned: when O(state=listed)
+  type: list
+  elements: str
+  version_added: 1.0.0
+cautions:
+  description: A sentence for each thing to know before the upgrade to O(release).
+  returned: when O(state=listed)
+  type: list
+  elements: str
+  version_added: 1.0.0
 begun:
   description: What O(state=begun) recorded, if it was not followed by O(state=finished). Otherwise empty.
   returned: when O(state=listed)
@@ -117,43 +141,17 @@ computer:
   type: str
 """
 
-import json
 import os
-import re
-import shutil
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._apt.calls import Failed
-from ansible_collections.aurora.cluster.plugins.module_utils._apt.packages import list_removed
 from ansible_collections.aurora.cluster.plugins.module_utils._computer import computer
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
-from ansible_collections.aurora.cluster.plugins.module_utils._listening import read
 from ansible_collections.aurora.cluster.plugins.module_utils._look.look import our_units, packages
 from ansible_collections.aurora.cluster.plugins.module_utils._look.unit import Run
-from ansible_collections.aurora.cluster.plugins.module_utils._updates import reasons, room, simulation, sources
+from ansible_collections.aurora.cluster.plugins.module_utils._updates import reasons, release, room, simulation, steps
+from ansible_collections.aurora.cluster.plugins.module_utils._updates.note import read_note
 from ansible_collections.aurora.cluster.plugins.module_utils._updates.upgrade import Upgrade
-
-NOTE = "/var/lib/aurora-cluster/update.json"
-SOURCES = "/var/lib/aurora-cluster/former-apt-sources"
-
-
-def begun() -> dict:
-    """Return what an earlier run has noted and not removed: the next release, and in which boot of the machine it was installed."""
-    nothing = {"release": "", "installed": ""}
-    try:
-        return {**nothing, **json.loads(read(NOTE))} if os.path.exists(NOTE) else {}
-    except ValueError:  # cut off while it was written
-        return nothing
-
-
-def note(**values: str) -> None:
-    os.makedirs(os.path.dirname(NOTE), mode=0o755, exist_ok=True)
-    with open(NOTE, "w", encoding="utf-8") as stream:
-        json.dump(values, stream)
-
-
-def codename() -> str:
-    return "".join(re.findall(r"^VERSION_CODENAME=\"?([\w-]+)", read("/etc/os-release"), re.MULTILINE))
 
 
 def outdated(run: Run) -> dict[str, list[str]]:
@@ -169,8 +167,8 @@ def outdated(run: Run) -> dict[str, list[str]]:
 def reboot_reasons(run: Run, container: str) -> list[str]:
     """Return why the machine has to reboot."""
     found = [reasons.required()]
-    if begun().get("installed") == computer():
-        found.append(f"{begun()['release']} was installed after the last boot")
+    if read_note().get("installed") == computer():
+        found.append(f"{read_note()['release']} was installed after the last boot")
     if not container:
         images, system = packages(run, ["linux-image-[0-9]*", "linux-image-unsigned-[0-9]*"]), os.uname()
 
@@ -184,7 +182,7 @@ def reboot_reasons(run: Run, container: str) -> list[str]:
     return [reason for reason in found if reason]
 
 
-def listed(module: AnsibleModule, upgrade: Upgrade) -> dict:
+def listed(module: AnsibleModule, upgrade: Upgrade, codename: str) -> dict:
     """Return all that the module tells."""
     interrupted, container = upgrade.apt.is_interrupted(), reasons.container()
     try:
@@ -193,7 +191,7 @@ def listed(module: AnsibleModule, upgrade: Upgrade) -> dict:
         if not interrupted:
             raise
         said = ""  # apt-get can tell when the installation is finished
-    updates = simulation.updates(said)
+    updates, ahead = simulation.updates(said), release.count_releases_ahead(upgrade.apt)
     return {
         "updates": updates,
         "held": simulation.held(said),
@@ -203,34 +201,13 @@ def listed(module: AnsibleModule, upgrade: Upgrade) -> dict:
         "reboot": reboot_reasons(module.run_command, container),
         "daemons": outdated(module.run_command),
         "container": container,
-        "codename": codename(),
-        "begun": begun(),
+        "codename": release.read_codename(),
+        "releases_ahead": ahead,
+        "obstacles": release.find_obstacles(codename, ahead),
+        "cautions": release.list_cautions(upgrade.apt, codename),
+        "begun": read_note(),
         "computer": computer(),
     }
-
-
-def begin(upgrade: Upgrade, release: str, versions: dict[str, str]) -> None:
-    """Download everything, and note that the update has begun. If that fails, the machine is as before."""
-    new, old = not begun(), codename()
-    if new:
-        note(release=release)
-    try:
-        if upgrade.apt.is_interrupted():
-            upgrade.apt.repair()
-        if release and release != old:
-            sources.change(old, release, SOURCES)
-            upgrade.apt.refresh(strict=True)
-        said = upgrade.simulate()
-        if lost := [name for name in list_removed(said) if name in versions]:
-            raise Failed(f"the updates would remove {', '.join(lost)}, which the cluster needs")
-        if lacking := room.lacking(upgrade.needs(), simulation.updates(said)):
-            raise Failed(" ".join(lacking))
-        upgrade.download()
-    except Failed:
-        if new:
-            sources.put_back(SOURCES)
-            os.remove(NOTE)
-        raise
 
 
 @reported
@@ -241,34 +218,32 @@ def main() -> None:
             "refresh": {"type": "bool", "default": False},
             "only_security": {"type": "bool", "default": False},
             "versions": {"type": "dict", "default": {}},
+            "packages": {"type": "list", "elements": "str"},
             "release": {"type": "str", "default": ""},
         },
         supports_check_mode=True,
     )
     wanted = module.params
-    # An upgrade to the next release that was interrupted goes on, whatever is wanted now.
-    release = begun().get("release") or wanted["release"]
-    upgrade = Upgrade(module.run_command, module.tmpdir, wanted["versions"], wanted["only_security"], bool(release))
+    # An interrupted upgrade to the next release continues, whatever is wanted now.
+    noted = read_note().get("release", "")
+    codename = noted or (wanted["release"] if wanted["release"] != release.read_codename() else "")
+    # Before the upgrade has begun, the list has the updates of the present release.
+    full = bool(noted if wanted["state"] == "listed" else codename)
+    only_security, only = (False, None) if codename else (wanted["only_security"], wanted["packages"])
+    upgrade = Upgrade(module.run_command, module.tmpdir, wanted["versions"], only_security, full, only)
     try:
         if wanted["refresh"]:
             upgrade.apt.refresh(strict=True)
         if wanted["state"] == "listed":
-            module.exit_json(changed=False, **listed(module, upgrade))
+            module.exit_json(changed=False, **listed(module, upgrade, codename))
         if module.check_mode:
             module.exit_json(changed=True)
         if wanted["state"] == "begun":
-            begin(upgrade, release, wanted["versions"])
+            steps.begin(upgrade, codename)
         elif wanted["state"] == "installed":
-            if upgrade.apt.is_interrupted():
-                upgrade.apt.repair()
-            upgrade.simulate()  # writes what keeps packages at their version
-            upgrade.install()
-            if release:
-                note(release=release, installed=computer())
+            steps.install(upgrade, codename)
         else:
-            shutil.rmtree(SOURCES, ignore_errors=True)
-            if os.path.exists(NOTE):
-                os.remove(NOTE)
+            steps.finish()
     except Failed as error:
         module.fail_json(msg=str(error))
     module.exit_json(changed=True)

@@ -9,38 +9,60 @@ import os
 import re
 import shutil
 
-FILES = ("etc/apt/sources.list", "etc/apt/sources.list.d/*.list", "etc/apt/sources.list.d/*.sources")
+PARTS = "etc/apt/sources.list.d/"
+FILES = ("etc/apt/sources.list", f"{PARTS}*.list", f"{PARTS}*.sources")
 
 
 def renamed(text: str, old: str, new: str) -> str:
     """Return a file of sources with another release: bookworm-updates becomes trixie-updates. Comments stay."""
-    word = re.compile(rf"(?<=\s){re.escape(old)}(?=[\s/-]|$)")
-    return "".join(line if line.lstrip().startswith("#") else word.sub(new, line) for line in text.splitlines(True))
+    word = re.compile(rf'(\s"?|^(?i:suites):){re.escape(old)}(?=[\s/"-]|$)')
+    return "".join(
+        line if line.lstrip().startswith("#") else word.sub(rf"\g<1>{new}", line) for line in text.splitlines(True)
+    )
+
+
+def _read(path: str) -> str:
+    with open(path, encoding="utf-8", errors="surrogateescape", newline="") as stream:
+        return stream.read()
+
+
+def _write(path: str, text: str) -> None:
+    """Replace the content of a file in one step. A link stays a link."""
+    target = os.path.realpath(path)
+    temporary = f"{target}.aurora-cluster"
+    if os.path.exists(target):
+        shutil.copy2(target, temporary)
+    with open(temporary, "w", encoding="utf-8", errors="surrogateescape", newline="") as stream:
+        stream.write(text)
+    os.replace(temporary, target)
+
+
+def find_files(release: str, root: str = "/") -> list[str]:
+    """Return the files of sources that name a release. Like apt, ignore a link that leads nowhere."""
+    paths = [
+        path for pattern in FILES for path in sorted(glob.glob(os.path.join(root, pattern))) if os.path.isfile(path)
+    ]
+    return [path for path in paths if renamed(text := _read(path), release, "") != text]
 
 
 def change(old: str, new: str, backup: str, root: str = "/") -> list[str]:
     """Write the new release into all sources that name the old one, and keep the former files. Return the changed files."""
-    changed = []
-    for path in (path for pattern in FILES for path in sorted(glob.glob(os.path.join(root, pattern)))):
-        with open(path, encoding="utf-8", errors="surrogateescape") as stream:
-            before = stream.read()
-        after = renamed(before, old, new)
-        if after == before:
-            continue
+    changed = find_files(old, root)
+    for path in changed:  # all copies first, because two links may lead to one file
         os.makedirs(backup, exist_ok=True)
         kept = os.path.join(backup, os.path.relpath(path, root).replace("/", "%"))
         if not os.path.exists(kept):
             shutil.copy2(path, kept)
-        temporary = f"{path}.aurora-cluster"
-        shutil.copy2(path, temporary)
-        with open(temporary, "w", encoding="utf-8", errors="surrogateescape") as stream:
-            stream.write(after)
-        os.replace(temporary, path)
-        changed.append(path)
+    for path in changed:
+        _write(path, renamed(_read(path), old, new))
     return changed
 
 
-def put_back(backup: str, root: str = "/") -> None:
-    """Put the former sources back."""
-    for kept in glob.glob(os.path.join(backup, "*")):
-        shutil.move(kept, os.path.join(root, os.path.basename(kept).replace("%", "/")))
+def put_back(backup: str, root: str = "/") -> bool:
+    """Put the former sources back. Return whether there were any."""
+    copies = glob.glob(os.path.join(backup, "*"))
+    for kept in copies:
+        # Only the first three % stand for directories. The name of a file may contain more.
+        _write(os.path.join(root, os.path.basename(kept).replace("%", "/", PARTS.count("/"))), _read(kept))
+        os.remove(kept)
+    return bool(copies)

@@ -47,6 +47,8 @@ class Row:
     does: update, restart or reboot, as shown in the table. turn: "" for a machine with nothing to do. reboot: whether it is known before the update
     that the machine reboots. drain: whether its agent is drained for that, and reactivated afterwards. here: whether the playbook runs on it.
     needs: the ensembles in which a majority of the other members must be healthy right before its update. release: the release that it is upgraded to.
+    prepare: whether it first gets the updates of its present release. packages: its updates, or None if apt cannot list them yet.
+    overload: whether a drain may leave tasks pending.
     """
 
     host: str
@@ -59,6 +61,8 @@ class Row:
     here: bool = False
     needs: list[str] = field(default_factory=list)
     release: str = ""
+    prepare: bool = False
+    packages: list[str] | None = None
     overload: bool = False
 
 
@@ -76,21 +80,26 @@ def _packages(updates: Sequence[Mapping[str, Any]]) -> str:
 
 def next_release(seen: Mapping[str, Any], wish: Wish) -> str:
     """Return the release to upgrade a machine to, including the target of an interrupted run; "" if it keeps its release."""
-    release = wish.release or seen["begun"].get("release", "")
-    return release if release != seen["codename"] else ""
+    return seen["begun"].get("release") or (wish.release if wish.release != seen["codename"] else "")
 
 
 def row(host: str, seen: Mapping[str, Any], wish: Wish, controller: str) -> Row:
     """Return the plan for one machine, regardless of the other machines."""
     release, updates = next_release(seen, wish), seen["updates"]
-    reasons = [f"Debian {seen['codename']} to {release}"] if release else [_packages(updates)] if updates else []
+    upgrade = f"Debian {seen['codename']} to {release}" if release != seen["codename"] else f"upgrade to {release}"
+    reasons = [upgrade] if release else [_packages(updates)] if updates else []
+    # Debian's release notes ask for the updates of the old release first.
+    prepare = bool(release and updates) and not (seen["begun"].get("release") or seen["releases_ahead"])
+    if prepare:
+        reasons.append(f"first {_packages(updates)}")
+    rebooted = seen["begun"].get("installed", "") not in ("", seen["computer"]) and release == seen["codename"]
     if seen["interrupted"]:
         reasons.append("an installation was interrupted")
     if seen["begun"]:
         reasons.append("an earlier run was interrupted")
     kernels = [update["name"] for update in updates if re.match(r"linux-image-\d", update["name"])]
     reboots = [*seen["reboot"], *(kernels if not seen["container"] else [])]
-    reboot = wish.reboot == ALWAYS or (wish.reboot == NEEDED and bool(reboots or release))
+    reboot = wish.reboot == ALWAYS or (wish.reboot == NEEDED and bool(reboots or (release and not rebooted)))
     here = bool(controller) and seen["computer"] == controller
     does = ["update"] if updates or release or seen["interrupted"] else []
     if reboot:
@@ -103,7 +112,17 @@ def row(host: str, seen: Mapping[str, Any], wish: Wish, controller: str) -> Row:
         reasons.append(f"outdated files still in use by {units}")
     if seen["begun"] and not does:
         does.append("finish")
-    return Row(host, wish, ", ".join(does), "; ".join(reasons), reboot=reboot and not here, here=here, release=release)
+    return Row(
+        host,
+        wish,
+        ", ".join(does),
+        "; ".join(reasons),
+        reboot=reboot and not here,
+        here=here,
+        release=release,
+        prepare=prepare,
+        packages=None if seen["interrupted"] else [update["name"] for update in updates],
+    )
 
 
 def may_reboot(each: Row) -> bool:
@@ -148,7 +167,12 @@ def outages(hosts: Iterable[str], groups: Mapping[str, list[str]]) -> list[str]:
 
 def refusals(looks: Mapping[str, Mapping[str, Any]], busy: list[Row], groups: Mapping[str, list[str]]) -> list[str]:
     """Return the reasons why the run must not start, one message each."""
-    full = [f"{each.host}: {sentence}" for each in busy for sentence in looks[each.host]["lacking"]]
+    full = [
+        f"{each.host}: {sentence}"
+        for each in busy
+        for key in ("obstacles", "lacking")
+        for sentence in looks[each.host][key]
+    ]
     return full + outages([each.host for each in busy if not each.wish.outage], groups)
 
 
@@ -171,6 +195,11 @@ def notes(looks: Mapping[str, Mapping[str, Any]], rows: list[Row], controller: s
         f"The security update of {name} is not installed on {join_names(hosts)}: {why}."
         for (name, why), hosts in missed.items()
     ]
+    cautions: dict[str, list[str]] = {}
+    for host, seen in looks.items():
+        for sentence in seen["cautions"]:
+            cautions.setdefault(sentence, []).append(host)
+    found += [f"{join_names(hosts)}: {sentence}" for sentence, hosts in cautions.items()]
     if here := [row.host for row in rows if "no reboot" in row.does]:
         found.append(
             f"{here[0]} will not be rebooted because this playbook is running on it. Drain and reboot it manually afterwards, then run this again."

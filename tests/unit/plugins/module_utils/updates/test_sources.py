@@ -40,3 +40,28 @@ def test_the_former_sources_come_back(tmp_path):
     sources.put_back(kept, str(tmp_path))
     assert {path: path.read_text() for path in files} == files
     assert sorted(path.name for path in parts.iterdir()) == ["debian.sources", "own.list"]
+
+
+def test_other_spellings_change_too():
+    assert (
+        sources.renamed("Suites:bookworm bookworm-updates\r\n", "bookworm", "trixie")
+        == "Suites:trixie trixie-updates\r\n"
+    )
+    assert (
+        sources.renamed('deb file:bookworm/ "bookworm" main', "bookworm", "trixie")
+        == 'deb file:bookworm/ "trixie" main'
+    )
+
+
+def test_links_stay_links_and_any_name_comes_back(tmp_path):
+    parts, target = tmp_path / "etc/apt/sources.list.d", tmp_path / "target"
+    parts.mkdir(parents=True)
+    for path in (target, parts / "100%.list"):
+        path.write_text(LINES)
+    for name, place in {"a.list": target, "b.list": target, "broken.list": tmp_path / "nothing"}.items():
+        (parts / name).symlink_to(place)
+    sources.change("bookworm", "trixie", str(tmp_path / "kept"), str(tmp_path))
+    assert "trixie main" in target.read_text()
+    sources.put_back(str(tmp_path / "kept"), str(tmp_path))
+    assert (parts / "a.list").is_symlink()
+    assert target.read_text() == (parts / "100%.list").read_text() == LINES

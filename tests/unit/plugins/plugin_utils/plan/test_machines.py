@@ -23,7 +23,7 @@ def seen(**more):
     """A machine without anything to do."""
     return {
         "updates": [], "held": [], "interrupted": False, "lacking": [], "reboot": [], "daemons": {}, "container": "", "codename": "bookworm", "begun": {},
-        "computer": "another", "missed_fixes": {}, **more,
+        "computer": "another", "missed_fixes": {}, "releases_ahead": 0, "obstacles": [], "cautions": [], **more,
     }  # fmt: skip
 
 
@@ -98,6 +98,28 @@ def test_the_tasks_of_a_single_agent_have_nowhere_to_go():
     assert plan({"agent1": seen(updates=[UPDATE])}, groups=groups, outage=True)["refusals"] == []
 
 
+def test_the_old_release_is_updated_first_unless_the_sources_are_new():
+    def prepares(**look):
+        return plan({"agent1": seen(updates=[UPDATE], **look)}, release="trixie")["rows"]["agent1"]["prepare"]
+
+    assert [prepares(), prepares(releases_ahead=1), prepares(begun={"release": "trixie"})] == [True, False, False]
+
+
+@pytest.mark.parametrize(
+    ("installed", "does"), [("", "update, reboot"), ("another", "update, reboot"), ("an earlier boot", "update")]
+)
+def test_an_interrupted_upgrade_is_checked_and_rebooted_once(installed, does):
+    row = plan({"agent1": seen(codename="trixie", begun={"release": "trixie", "installed": installed})})["rows"][
+        "agent1"
+    ]
+    assert (row["does"], row["release"]) == (does, "trixie")
+
+
+def test_obstacles_are_refusals_and_cautions_are_shown():
+    found = plan({"agent1": seen(obstacles=["No source."], cautions=["Move it."])}, release="trixie")
+    assert (found["refusals"], found["table"][-1]) == (["agent1: No source."], "agent1: Move it.")
+
+
 def test_a_machine_without_room_is_refused():
     assert plan({"agent1": seen(updates=[UPDATE], lacking=["too full."])})["refusals"] == ["agent1: too full."]
 
@@ -126,7 +148,7 @@ def test_each_machine_is_planned_with_its_own_options():
         "agent1": ("update, reboot", ""),
         "agent2": ("update, reboot", "trixie"),
     }
-    assert rows["agent2"]["why"] == "Debian bookworm to trixie"
+    assert rows["agent2"]["why"] == "Debian bookworm to trixie; first 1 update, 1 for security (libssl3)"
 
 
 def test_one_machine_cannot_accept_the_outage_of_another():
