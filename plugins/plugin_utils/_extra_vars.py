@@ -14,7 +14,9 @@ from ansible.errors import AnsibleError
 from ansible.parsing.quoting import unquote
 from ansible.parsing.splitter import split_args
 
-ASSIGNMENT = re.compile(r"([A-Za-z_]\w*)=(.*)", re.DOTALL)
+# Ansible takes any name, such as build-id. After another value, a word such as -Dx=y or --port=1 is still a part of that value.
+ASSIGNMENT = re.compile(r"(\w[\w.-]*)=(.*)", re.DOTALL)
+FIRST_ASSIGNMENT = re.compile(r"([^=]+)=(.*)", re.DOTALL)
 SECRET = re.compile("pass|secret|token|key", re.IGNORECASE)
 
 
@@ -25,7 +27,7 @@ def remedy(argument: str) -> str:
     meant: dict[str, str] = {}
     lost = False
     for word in split_args(argument):
-        if assignment := ASSIGNMENT.fullmatch(word):
+        if assignment := (ASSIGNMENT if meant else FIRST_ASSIGNMENT).fullmatch(word):
             name, value = assignment.groups()
             meant[name] = unquote(value)
         elif not meant:

@@ -6,9 +6,11 @@ from __future__ import annotations
 
 import functools
 import os
+from collections.abc import Mapping
 
 import yaml
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
+from ansible_collections.aurora.cluster.plugins.plugin_utils import _mesos
 
 ROLES = os.path.join(os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__)))), "roles")
 
@@ -24,9 +26,11 @@ def defaults(role: str) -> dict[str, object]:
         return yaml.safe_load(stream)
 
 
-def default(variable: str) -> object:
-    """Return a default that needs no templating; ValueError for one that does."""
+def default(variable: str, variables: Mapping[str, object] | None = None) -> object:
+    """Return a default that needs no templating, or that follows from the Mesos distribution in a machine's `variables`; else ValueError."""
     value = defaults(role_of(variable))[variable]
     if isinstance(value, str) and "{{" in value:
+        if found := _mesos.default(variable, variables or {}):
+            return found
         raise ValueError(f"the default of {variable} is a template and cannot be evaluated outside its role")
     return value

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import contextlib
 import datetime
+import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
@@ -52,6 +53,17 @@ def split_list(value: Any) -> list[Any]:
     return [item for item in items if item is not None and item != ""]
 
 
+def complete_proxies(proxies: Mapping[str, Any]) -> dict[str, Any]:
+    """Return proxy variables in the form that apt needs: each address with a scheme, and no_proxy without blanks."""
+
+    def complete(name: str, text: str) -> str:
+        if "no_proxy" in str(name).lower():
+            return ",".join(re.findall(r"[^,\s]+", text))
+        return f"http://{text}" if text and "://" not in text else text
+
+    return {name: complete(name, text.strip()) if isinstance(text, str) else text for name, text in proxies.items()}
+
+
 def _find_spec(name: str, known: Known) -> Spec:
     """Return a variable's spec. A role's spec may have only Ansible's keys, so the form adds the reader's keys."""
     form = form_of(name, known.forms) or {}
@@ -65,6 +77,8 @@ def _tidy(value: Any, spec: Spec) -> Any:
     if spec.get("text") and isinstance(value, str):  # -e jobs_bind=version=1.1
         with contextlib.suppress(TypeError):
             return check_type_dict(value) if value.strip() else {}
+    if spec.get("proxies") and isinstance(value, Mapping):
+        return complete_proxies(value)
     if spec.get("type") == "bool" and isinstance(value, str):
         value = value.strip()
     # A pipeline writes -e reset_data=$WIPE.

@@ -13,13 +13,8 @@ _common_archive_url: "{{ lookup('ansible.builtin.vars', _common_component ~ '_ar
 _common_archive_checksum: "{{ lookup('ansible.builtin.vars', _common_component ~ '_archive_checksum', default='') }}"
 _common_archive_directory: "{{ lookup('ansible.builtin.vars', _common_component ~ '_archive_directory', default='') }}"
 _common_masked_units: []
-# Environment of downloads, as http_proxy and https_proxy. In no_proxy, apt takes a blank behind a comma for a part of the name.
-_common_proxy: >-
-  {%- set found = {} -%}
-  {%- for name, value in (aurora_cluster_proxy | default({})).items() -%}
-  {%-   set _ = found.update({name: value | regex_replace('[,\s]+', ',') if name | lower == 'no_proxy' else value}) -%}
-  {%- endfor -%}
-  {{- found -}}
+# Environment of downloads, as http_proxy and https_proxy.
+_common_proxy: "{{ 'aurora_cluster_proxy' | aurora.cluster._read }}"
 # Whether programs of another version that are there are left as they are, and the wanted ones only fetched.
 _common_fetch_only: false
 # Whether a daemon is restarted although it has read all that is there.

@@ -316,14 +316,15 @@ def test_flags_that_are_taken(problems_of):
         ("http_proxy", "http://proxy.example.org:3128", True),
         ("https_proxy", "", True),
         ("no_proxy", "localhost, .example.org", True),
-        ("http_proxy", "proxy.example.org:3128", False),  # apt: Unsupported proxy configured
+        ("http_proxy", "proxy.example.org:3128", True),
+        ("http_proxy", "htp://proxy.example.org:3128", False),
         ("HTTPS_PROXY", "http://ann:hush@proxy 1:3128", False),
     ],
 )
-def test_a_proxy_has_a_scheme(problems_of, name, value, sound):
+def test_a_proxy_is_an_address(problems_of, name, value, sound):
     lines = problems_of(aurora_cluster_proxy={name: value})
     assert len(lines) == (not sound)
-    assert all(f"{name} must be a URL that includes the scheme" in line and "hush" not in line for line in lines)
+    assert all(f"{name} must be the address of an HTTP or SOCKS proxy" in line and "hush" not in line for line in lines)
 
 
 @pytest.mark.parametrize(("value", "refused"), [("30secs", False), ("", False), ("banana", True), ("30", True)])

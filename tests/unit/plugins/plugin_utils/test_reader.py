@@ -65,6 +65,12 @@ class Machine:
         ("jobs_timeout", "'30'", 30),
         ("jobs_timeout", None, 300),
         ("jobs_bind", "{version: '1.10', n: 2}", {"version": "1.10", "n": 2}),
+        ("aurora_cluster_proxy", "{https_proxy: 'proxy:3128'}", {"https_proxy": "http://proxy:3128"}),
+        (
+            "aurora_cluster_proxy",
+            "{all_proxy: 'socks5://p:1', no_proxy: 'a, b,'}",
+            {"all_proxy": "socks5://p:1", "no_proxy": "a,b"},
+        ),
         ("aurora_cluster_name", "7", "7"),
         ("cluster_monitoring_retention", "30d12h", "30d12h"),
         ("cluster_monitoring_receiver", "{text: !unsafe '{{ .Status }}'}", {"text": "{{ .Status }}"}),
