@@ -1,4 +1,6 @@
 ---
 bugfixes:
+  - "``aurora_cluster_proxy`` takes a proxy without a scheme again, and ``-e`` takes names such as ``build-id``."
+  - setting filter - return the default names and versions of the Mesos packages again.
   - brief callback - show the errors of a task with a loop on ansible-core 2.21 and later.
   - brief callback - name each machine, task and item that failed, with the whole reason. Draw nothing while Ansible waits for an answer.
