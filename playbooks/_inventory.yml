@@ -10,3 +10,6 @@
         msg: Nothing has been changed. The aurora_cluster group has no hosts. Specify your inventory with -i or ANSIBLE_INVENTORY.
       when: groups['aurora_cluster'] | default([]) | length == 0
       run_once: true
+
+    - name: Check the options
+      ansible.builtin.import_tasks: tasks/check_options.yml

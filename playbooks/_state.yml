@@ -58,6 +58,6 @@
       ansible.builtin.set_fact:
         __aurora_cluster_status: "{{ groups | aurora.cluster.cluster_status(hostvars, __backups) }}"
       vars:
-        __backups: "{{ backup_directory | default('backups') | expanduser | realpath
+        __backups: "{{ 'backup_directory' | aurora.cluster._read | expanduser | realpath
           | aurora.cluster.cluster_backups(groups | aurora.cluster.cluster_name(hostvars)) }}"
       run_once: true

@@ -1,6 +1,9 @@
 ---
 # Has this computer back up the cluster by a systemd timer: -e backup_schedule=daily, or another time that systemd.time(7) knows; `never` removes it.
 # The timer does what the person who runs this does: the same inventories, from the same directory.
+- name: Check the options
+  ansible.builtin.import_playbook: _options.yml
+
 - name: Schedule backups with a systemd timer
   hosts: "{{ 'localhost' | aurora.cluster._with_whole_values }}"
   connection: local
@@ -9,8 +12,9 @@
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
     __name: aurora-cluster-backup-{{ groups | aurora.cluster.cluster_name(hostvars) }}
     __directory: "{{ lookup('ansible.builtin.env', 'PWD') }}"
-    __variables: "{{ {'backup_directory': backup_directory | default('backups') | expanduser | realpath}
-      | combine({'backup_keep': backup_keep} if backup_keep is defined else {}) }}"
+    __variables: "{{ {'backup_directory': 'backup_directory' | aurora.cluster._read | expanduser | realpath}
+      | combine({'backup_keep': __keep} if __keep else {}) }}"
+    __keep: "{{ 'backup_keep' | aurora.cluster._read }}"
     __command: "{{ [ansible_playbook_python | dirname ~ '/ansible-playbook'] + ansible_inventory_sources | map('regex_replace', '^', '--inventory=')
       + ['--extra-vars=' ~ __variables | to_json, 'aurora.cluster.backup'] }}"
     __runs: "{{ __systemd.stdout | default('') in ['initializing', 'starting', 'running', 'degraded', 'maintenance', 'stopping'] }}"
@@ -41,8 +45,8 @@
 
     - name: Validate backup_keep
       ansible.builtin.fail:
-        msg: Nothing has been changed. Invalid backup_keep ({{ backup_keep }}). Set it to the number of backups to keep (1 or more).
-      when: backup_keep is defined and backup_keep | string is not regex('^[1-9][0-9]*$')
+        msg: Nothing has been changed. Invalid backup_keep ({{ __keep }}). Set it to the number of backups to keep (1 or more).
+      when: __keep is not none and __keep < 1
 
     - name: Check whether systemd is running on the controller
       ansible.builtin.command:
@@ -86,6 +90,7 @@
         files: "{{ {} | aurora.cluster.packed }}"
         unwanted: ["{{ __name }}.timer"]
       become: true
+      register: __stopped
       when: backup_schedule == 'never' and __runs
 
     - name: Remove the backup timer and service units
@@ -94,4 +99,10 @@
         state: absent
       loop: ["{{ __name }}.service", "{{ __name }}.timer", "timers.target.wants/{{ __name }}.timer"]
       become: true
+      register: __removed
       when: backup_schedule == 'never'
+
+    - name: Report that there is no timer
+      ansible.builtin.debug:
+        msg: "Nothing to remove: the timer {{ __name }} does not exist."
+      when: backup_schedule == 'never' and __removed is not changed and __stopped is not changed

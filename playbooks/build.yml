@@ -1,5 +1,8 @@
 ---
 # Builds Aurora or Mesos in a checkout of the user's, and keeps the archives for the roles; docs/which-aurora.md.
+- name: Check the options
+  ansible.builtin.import_playbook: _options.yml
+
 - name: Find the build machine
   hosts: "{{ 'localhost' | aurora.cluster._with_whole_values }}"
   connection: local

@@ -1,5 +1,8 @@
 ---
 # Where there is a network, for one where there is none: completes the directory of packages; docs/networks.md.
+- name: Check the options
+  ansible.builtin.import_playbook: _options.yml
+
 - name: Check that the bundle directory is set
   hosts: "{{ 'localhost' | aurora.cluster._with_whole_values }}"
   connection: local

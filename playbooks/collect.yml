@@ -19,7 +19,7 @@
 
     - name: Generate the archive name
       ansible.builtin.set_fact:
-        __aurora_cluster_report: "{{ collect_directory | default('.') | expanduser | realpath
+        __aurora_cluster_report: "{{ 'collect_directory' | aurora.cluster._read | expanduser | realpath
           }}/{{ groups | aurora.cluster.cluster_name(hostvars) }}-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}"
       run_once: true
 

@@ -1,4 +1,7 @@
 ---
+- name: Check the options
+  ansible.builtin.import_playbook: _options.yml
+
 - name: Check that --limit is not used
   ansible.builtin.import_playbook: _unlimited.yml
   vars:

@@ -13,4 +13,4 @@
     - name: Configure the firewall
       ansible.builtin.include_role:
         name: aurora.cluster.firewall
-        tasks_from: "{{ 'main' if firewall_enabled | default(false) | bool else 'absent' }}"
+        tasks_from: "{{ 'main' if 'firewall_enabled' | aurora.cluster._read else 'absent' }}"

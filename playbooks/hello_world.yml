@@ -1,4 +1,7 @@
 ---
+- name: Check the options
+  ansible.builtin.import_playbook: _options.yml
+
 - name: Check for a devtools machine
   hosts: "{{ 'localhost' | aurora.cluster._with_whole_values }}"
   connection: local

@@ -8,14 +8,15 @@
   gather_facts: false
   any_errors_fatal: true
   vars:
-    __file: "{{ import_from | default('') | expanduser | realpath }}"
+    __given: "{{ 'import_from' | aurora.cluster._read or '' }}"
+    __file: "{{ __given | expanduser | realpath }}"
     # A blank at its end is seen only in quotes.
-    __named: "{{ import_from if import_from == import_from | trim else import_from | to_json }}"
+    __named: "{{ __given if __given == __given | trim else __given | to_json }}"
   tasks:
     - name: Check that the backup file exists
       ansible.builtin.fail:
         msg: >-
-          Nothing has been changed. import_from {{ '(' ~ __named ~ ') is not a file on the controller' if import_from | default('') else 'is not set' }}.
+          Nothing has been changed. import_from {{ '(' ~ __named ~ ') is not a file on the controller' if __given else 'is not set' }}.
           Specify a file from an Aurora scheduler's backup directory (-backup_dir), for example -e import_from=scheduler-backup-2026-12-22-10-00.
           {{ 'To use a backup made by aurora.cluster.backup, run aurora.cluster.restore.' if __file is directory else '' }}
       when: __file is not file
@@ -53,7 +54,7 @@
 
         - name: Copy the backup
           ansible.builtin.copy:
-            src: "{{ import_from | expanduser | realpath }}"
+            src: "{{ 'import_from' | aurora.cluster._read | expanduser | realpath }}"
             dest: "{{ __place.path }}/backup"
             mode: "0600"
           diff: false
@@ -65,7 +66,7 @@
             path: "{{ __place.path }}/backup"
             schedulers: "{{ __schedulers }}"
             masters: "{{ __masters }}"
-            timeout: "{{ import_timeout | default(300) }}"
+            timeout: "{{ 'import_timeout' | aurora.cluster._read }}"
           check_mode: true
           changed_when: false
           register: __seen
@@ -104,7 +105,7 @@
           vars:
             __nothing: "{{ __seen.new | length + __seen.known | length + __seen.quotas | length == 0 }}"
             __wanting: "{{ __seen.refused | length + __seen.without_room | length > 0 }}"
-          when: __nothing or (__wanting and not import_partly | default(false) | bool)
+          when: __nothing or (__wanting and not 'import_partly' | aurora.cluster._read)
 
         - name: Create the jobs and wait until their tasks are running
           aurora.cluster.aurora_import: *import

@@ -1,5 +1,8 @@
 ---
 # Makes the packages of Mesos and Aurora whose sources are in the collection: on this computer and without root, or else on a machine; docs/own-machines.md.
+- name: Check the options
+  ansible.builtin.import_playbook: _options.yml
+
 - name: Build the Mesos and Aurora packages
   hosts: "{{ 'localhost' | aurora.cluster._with_whole_values }}"
   connection: local

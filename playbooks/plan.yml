@@ -19,7 +19,7 @@
         msg: aurora.cluster.site has pending changes; see the plan above. Failing because plan_detailed_exitcode is set.
       run_once: true
       when:
-        - plan_detailed_exitcode | default(false) | bool
+        - "'plan_detailed_exitcode' | aurora.cluster._read"
         - hostvars | aurora.cluster.plan_hosts(states=['repair', 'start', 'restart', 'install', 'new']) is not string or __hosts_files | length > 0
       vars:
         __hosts_files: "{{ hostvars.values() | selectattr('__aurora_cluster_plan', 'defined') | map(attribute='__aurora_cluster_plan.hosts_files') | flatten }}"

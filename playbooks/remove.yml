@@ -38,7 +38,8 @@
         mesos_slave_drain_agents: "{{ __aurora_cluster_machines | aurora.cluster.agent_names(hostvars) }}"
 
 - name: Remove Mesos agents
-  hosts: "{{ machines | default('all:!all') }}"
+  hosts: "{{ (hostvars | default({})).values() | selectattr('__aurora_cluster_machines', 'defined') | map(attribute='__aurora_cluster_machines')
+    | first | default('all:!all') }}"
   gather_facts: false
   strategy: ansible.builtin.linear
   any_errors_fatal: true

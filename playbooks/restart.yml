@@ -1,5 +1,8 @@
 ---
 # Restarts daemons as they are, one member after another as site does: all of them, or -e restart_components=mesos_master,aurora_scheduler.
+- name: Check the options
+  ansible.builtin.import_playbook: _options.yml
+
 - name: Determine which components to restart
   hosts: "{{ 'localhost,all' | aurora.cluster._with_whole_values }}"
   gather_facts: false

@@ -1,5 +1,8 @@
 ---
 # Changes nothing. Ends with an error unless the cluster is healthy.
+- name: Check the options
+  ansible.builtin.import_playbook: _options.yml
+
 - name: Query every machine
   ansible.builtin.import_playbook: _state.yml
 
@@ -17,7 +20,7 @@
     - name: Write the status page
       ansible.builtin.template:
         src: status.html.j2
-        dest: "{{ status_page | expanduser | realpath }}" # a module would read a relative path from the playbook's directory
+        dest: "{{ 'status_page' | aurora.cluster._read | expanduser | realpath }}" # a module would read a relative path from the playbook's directory
         mode: "0644"
       delegate_to: localhost
       vars:
@@ -26,7 +29,7 @@
         ansible_become: false
       become: false
       run_once: true
-      when: status_page is defined
+      when: "'status_page' | aurora.cluster._read is not none"
 
     # The table above begins with all of them.
     - name: Fail unless the cluster is healthy

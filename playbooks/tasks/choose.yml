@@ -3,9 +3,9 @@
 # it takes, `usual` those that are meant where it is not set.
 - name: Read {{ choice }}
   ansible.builtin.set_fact:
-    __aurora_cluster_chosen: "{{ __given.split(',') | map('trim') | select | unique if __given is string else [__given] | flatten | unique }}"
+    __aurora_cluster_chosen: "{{ usual | default(choices) if __given is none else __given | aurora.cluster._match_names(choices) }}"
   vars:
-    __given: "{{ lookup('ansible.builtin.vars', choice, default=usual | default(choices)) }}"
+    __given: "{{ choice | aurora.cluster._read }}"
   run_once: true
 
 - name: Validate {{ choice }}

@@ -4,7 +4,7 @@
 - name: Acquire the cluster lock
   aurora.cluster.cluster_lock:
     state: held
-    take_over: "{{ aurora_cluster_take_over | default(false) }}"
+    take_over: "{{ 'aurora_cluster_take_over' | aurora.cluster._read }}"
   register: __aurora_cluster_first_lock
   when: inventory_hostname == ansible_play_hosts | first # run_once would end the run where that machine is dead
   delegate_to: "{{ groups['aurora_cluster'] | first }}"
@@ -14,7 +14,7 @@
 - name: Acquire the lock on every machine
   aurora.cluster.cluster_lock:
     state: held
-    take_over: "{{ aurora_cluster_take_over | default(false) }}"
+    take_over: "{{ 'aurora_cluster_take_over' | aurora.cluster._read }}"
   register: __aurora_cluster_lock
   when: hostvars[ansible_play_hosts | first].__aurora_cluster_first_lock.refusal | default('') | length == 0
 

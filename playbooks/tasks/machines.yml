@@ -2,18 +2,21 @@
 # Reads `machines`, a list or names with commas between them, of agents that the inventory has or that the leading master knows.
 - name: Read the list of target machines
   ansible.builtin.set_fact:
-    __aurora_cluster_machines: "{{ machines | default([]) if machines | default([]) is not string else machines | split(',') | map('trim') | select | list }}"
+    __aurora_cluster_machines: "{{ 'machines' | aurora.cluster._read | aurora.cluster._match_names(__agents) }}"
+  vars: &agents
+    # Under --limit not every master was looked at.
+    __looks: "{{ groups['mesos_master'] | map('extract', hostvars) | selectattr(__known, 'defined') | map(attribute=__known) }}"
+    __known: ansible_facts.aurora_cluster_mesos_master.answer.agents
+    __agents: "{{ (__looks | flatten + groups['mesos_slave'] | default([])) | unique(case_sensitive=true) }}"
+  run_once: true
 
 - name: Validate the agent names
   ansible.builtin.include_tasks: refuse.yml
   vars:
-    # Under --limit not every master was looked at.
-    __looks: "{{ groups['mesos_master'] | map('extract', hostvars) | selectattr(__known, 'defined') | map(attribute=__known) }}"
-    __known: ansible_facts.aurora_cluster_mesos_master.answer.agents
-    __agents: "{{ groups['mesos_slave'] | default([]) | union(__looks | flatten) }}"
+    <<: *agents
     __unknown: "{{ __aurora_cluster_machines | difference(__agents) }}"
     refusals:
       - >-
         {{ 'No machines were specified.' if __unknown | length == 0 else __unknown | join(', ') ~ ': no such agent.' }} Specify the machines, for example
-        -e machines={{ __agents | first | default('agent1') }}. Known agents: {{ __agents | join(', ') }}.
+        -e machines={{ __agents | sort | first | default('agent1') }}. Known agents: {{ __agents | sort | join(', ') }}.
   when: __aurora_cluster_machines | length == 0 or __unknown | length > 0

@@ -41,7 +41,12 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import (
     ownership,
     plan,
 )
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import asked, cluster_problems, machine_problems
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import (
+    asked,
+    cluster_problems,
+    machine_problems,
+    option_problems,
+)
 
 
 class FilterModule(Filters):
@@ -108,6 +113,9 @@ class FilterModule(Filters):
             "machine_problems": machine_problems.machine_problems,
             "_build_machine_problems": machine_problems.find_build_machine_problems,
             "_machines_without_address": machine_problems.machines_without_address,
+            "_match_names": reader.match_names,
+            "_option_problems": option_problems.find_option_problems,
+            "_select_hosts": reader.select_hosts,
             "_read": reader.read_in_template,
             "_alertmanager_settings": _receivers.alertmanager_settings,
             "_receiver_secrets": _receivers.receiver_secrets,

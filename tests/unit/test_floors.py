@@ -73,4 +73,5 @@ def test_preflight_is_not_a_library():
         "asked",
         "cluster_problems",
         "machine_problems",
+        "option_problems",
     }

@@ -82,6 +82,19 @@ def play(
             ["backup_schedule", "-e", "backup_schedule=daily", "-e", "backup_keep=0"],
             "Invalid backup_keep (0). Set it to",
         ),
+        (
+            ["reset", *CONFIRMED, "-e", "reset_dta=true"],
+            "reset_dta is not an option of any playbook: did you mean reset_data?",
+        ),
+        (["reset", *CONFIRMED, "-e", "reset_data=ja"], "reset_data: must be true or false, not the string 'ja'"),
+        (["jobs", "-e", "jobs_from=.", "-e", "jobs_onyl=www-data"], "did you mean jobs_only?"),
+        (["backup_schedule", "-e", "backup_schedule=never", "-e", "backup-keep=3"], "did you mean backup_keep?"),
+        (["hosts_absent", "--check", "-e", "hosts_blokc=blue"], "did you mean hosts_block?"),
+        (["drill", "-e", "drill_failures=,"], "drill_failures is empty, so it selects nothing"),
+        (
+            ["drill", "-e", '{"drill_failures": "Agent, disk,agent,"}'],
+            "injects failures into the cluster: agent, disk. ",
+        ),
         (["backup", *AWAY], "No backup was made because all machines are unreachable (here)."),
         (["reset", "--limit", "here", *CONFIRMED], "Run the playbook without --limit."),
     ],
@@ -93,6 +106,20 @@ def test_it_is_refused(tmp_path, arguments, refusal):
     assert (result.returncode, refusal in said) == (2, True), said
     assert "Nothing has been changed." in said
     assert "changed=1" not in said
+
+
+@pytest.mark.ansible
+def test_an_option_counts_if_only_the_cluster_s_machines_have_it(tmp_path):
+    """The first plays run on localhost, which is in no group."""
+    result = play(tmp_path, "drill", host=f"{HERE[:-1]}, drill_failures: disk}}")
+    assert "injects failures into the cluster: disk. " in " ".join(result.stdout.split())
+
+
+@pytest.mark.ansible
+@pytest.mark.parametrize("arguments", [["backup_schedule", "-e", "backup_schedule=never"], ["hosts_absent"]])
+def test_nothing_to_remove_is_a_note(tmp_path, arguments):
+    result = play(tmp_path, *arguments, "--check", "-e", "aurora_cluster_name=never-deployed ansible_become=false")
+    assert (result.returncode, "Nothing to remove: " in result.stdout) == (0, True), result.stdout
 
 
 @pytest.mark.ansible

@@ -4,8 +4,8 @@
 
 from __future__ import annotations
 
-from ansible.module_utils.parsing.convert_bool import boolean
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.values import is_true
 
 TOP_GROUP = "aurora_cluster"
 # Machines that leave the cluster once aurora.cluster.resize has stopped their daemons.
@@ -25,7 +25,7 @@ def cluster_hosts(groups):
 def has_observer(variables, groups):
     """Return whether an agent has Aurora's observer. mesos_slave_observer decides if it is set; the default is true if there are schedulers."""
     wish = variables.get("mesos_slave_observer", groups.get("aurora_scheduler"))
-    return boolean(wish, strict=False) if isinstance(wish, str) else bool(wish)
+    return is_true(wish) if isinstance(wish, str) else bool(wish)
 
 
 # Of Aurora's own scheduler, and what else names a scheduler and where it comes from.

@@ -15,10 +15,12 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible.module_utils.common.validation import check_type_dict
-from ansible.module_utils.parsing.convert_bool import boolean
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
+from ansible.vars.hostvars import HostVars
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import cluster_hosts
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain, plain_variables
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import Known, effective_value, load_roles
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.values import form_of, value_problems
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.values import form_of, is_true, value_problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.written import spelling, written_problems
 from jinja2 import pass_context
 from jinja2.runtime import Context, missing
@@ -90,7 +92,7 @@ def _convert(value: Any, spec: Spec) -> Any:
     if kind == "list":
         items = [_convert(item, {"type": spec.get("elements", "raw")}) for item in value]
         return list(dict.fromkeys(items)) if spec.get("commas") else items
-    converters: dict[str, Any] = {"bool": boolean, "int": int, "float": float, "str": str, "path": str}
+    converters: dict[str, Any] = {"bool": is_true, "int": int, "float": float, "str": str, "path": str}
     return converters[kind](value) if kind in converters else value
 
 
@@ -128,6 +130,43 @@ def read(variables: Mapping[str, Any], name: str) -> Any:
     return _convert(_remove_tags(_tidy(value, spec)), spec)
 
 
+def read_for_run(variables: Mapping[str, Any], name: str) -> Any:
+    """Return an option that has one value for the whole run, so that every play gets the same value.
+
+    A play may run on localhost, or once on any machine. So the value counts wherever the cluster's inventory sets it.
+    """
+    hostvars, here = variables.get("hostvars"), variables.get("inventory_hostname")
+    if not isinstance(hostvars, HostVars):
+        return read(variables, name)
+    found = {}
+    for host in cluster_hosts(variables["groups"]):
+        if name in hostvars.raw_get(host):
+            found[host] = read(hostvars[host], name)
+    if not found:
+        return read(variables, name)
+    own, inventory = plain_variables(variables, [name]), plain_variables(hostvars[here], [name]) if here else {}
+    if own and own != inventory and not isinstance(own[name], Unresolved):  # a variable of the play or of an import
+        return read(variables, name)
+    first, value = next(iter(found.items()))
+    if other := next((host for host in found if found[host] != value), None):
+        raise InvalidValueError(
+            f"{name} applies to the whole run, but it is {value!r} on {first} and {found[other]!r} on {other}: set one value, for example with -e"
+        )
+    return value
+
+
+def select_hosts(hosts: list[str], hostvars: Mapping[str, Any], name: str) -> list[str]:
+    """The filter _select_hosts: return the hosts on which a boolean variable is true."""
+    return [host for host in hosts if host in hostvars and read(hostvars[host], name)]
+
+
+def match_names(names: list[str], choices: list[str]) -> list[str]:
+    """The filter _match_names: return each name once, spelt as in `choices`. A name that matches no choice in any case is unchanged."""
+    known = {str(choice).lower(): choice for choice in choices}
+    exact = set(choices)
+    return list(dict.fromkeys(name if name in exact else known.get(name.lower(), name) for name in names))
+
+
 class _TemplateVariables(Mapping[str, Any]):
     """The variables that a template sees."""
 
@@ -149,4 +188,7 @@ class _TemplateVariables(Mapping[str, Any]):
 @pass_context
 def read_in_template(context: Context, name: str, variables: Mapping[str, Any] | None = None) -> Any:
     """The filter _read: `'reset_data' | aurora.cluster._read`, or `| aurora.cluster._read(hostvars[host])` for another machine."""
-    return read(_TemplateVariables(context) if variables is None else variables, str(name))
+    name = str(name)
+    if variables is not None:
+        return read(variables, name)
+    return (read_for_run if load_roles().options[name].get("per_run") else read)(_TemplateVariables(context), name)

@@ -13,13 +13,18 @@ import fnmatch
 import re
 from collections.abc import Mapping
 
-from ansible.module_utils.parsing.convert_bool import BOOLEANS
+from ansible.module_utils.parsing.convert_bool import BOOLEANS, boolean
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.durations import check_duration
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import did_you_mean
 
 
 def is_number(value, of=(int,)):
     return isinstance(value, of) and not isinstance(value, bool)
+
+
+def is_true(value):
+    """Return what a boolean means. The checks use this directly, because they go on after an invalid value, which counts as false."""
+    return boolean(value, strict=False)
 
 
 def is_text(value):

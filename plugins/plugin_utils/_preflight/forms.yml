@@ -108,6 +108,9 @@
 - variables: [firewall_public_ports]
   value: "\\d+(-\\d+)?"
   is: a port, or a range such as 31000-32000
+  commas: true
+- variables: ["*_admin_cidrs", "*_peer_cidrs"]
+  commas: true
 
 - variables: [mesos_slave_attributes]
   name: "[^:;{}\\s]+"

@@ -9,7 +9,7 @@ import functools
 from collections.abc import Mapping
 from typing import Any
 
-from ansible.module_utils.parsing.convert_bool import boolean
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.values import is_true
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import misspelt
 
 # ZooKeeper hands names that it does not know to its plug-ins, so only a slip or two is taken for one. systemd reads no others at all.
@@ -52,7 +52,7 @@ def check_reconfiguration(hosts: Mapping[str, Mapping], groups: Mapping[str, lis
     """With this option a member writes its own zoo.cfg before it starts, which its unit does not let it, and takes the members out of it."""
     for host in groups.get("zookeeper", []):
         options = hosts[host].get("zookeeper_options")
-        if isinstance(options, Mapping) and boolean(options.get("reconfigEnabled", False), strict=False):
+        if isinstance(options, Mapping) and is_true(options.get("reconfigEnabled", False)):
             problems.add(
                 "zookeeper_options: reconfigEnabled prevents ZooKeeper from starting, because the server would try to rewrite its own configuration. "
                 "Remove the option, and use aurora.cluster.resize to add or remove members",

@@ -16,6 +16,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolv
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import did_you_mean, misspelt
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.written import spellings
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import scheduler_flags
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.options import check_option_name
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.passed_over import (
     check_passed_over,
     check_reconfiguration,
@@ -88,7 +89,7 @@ def name_problem(name, known):
             f"{name} is not a variable of the {role.name} role, so the role will ignore it; see roles/{role.name}/README.md for "
             "the supported variables"
         )
-    return None, None
+    return check_option_name(name, known)
 
 
 def check_names(names, known, problems, warnings):

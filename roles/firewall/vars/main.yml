@@ -14,9 +14,9 @@ __firewall_machines: "{{ groups['aurora_cluster'] | map('extract', hostvars) }}"
 __firewall_members: "{{ (__firewall_machines | map(attribute='cluster_address', default=[]) | list + __firewall_machines
   | map(attribute='ansible_host', default=[]) | list) | flatten | select('match', '([0-9]+[.]){3}[0-9]+$|[0-9a-fA-F]*:[0-9a-fA-F:.]*$') | unique | sort }}"
 __firewall_allowed: "{{ __firewall_members + __firewall_admins }}"
-# Behind -e it is a text.
-__firewall_admins: "{{ firewall_admin_cidrs.split(',') | map('trim') | select if firewall_admin_cidrs is string else firewall_admin_cidrs }}"
+__firewall_admins: "{{ 'firewall_admin_cidrs' | aurora.cluster._read }}"
+__firewall_public: "{{ 'firewall_public_ports' | aurora.cluster._read }}"
 # Who reaches a scheduler can end it without a login. So a secured one is not public with a range of ports, but only where its port is named.
 __firewall_closed: "{{ [hostvars | aurora.cluster.setting(groups, 'aurora_scheduler_http_port', inventory_hostname) | string]
-  | difference(firewall_public_ports | map('string'))
+  | difference(__firewall_public | map('string'))
   if aurora_cluster_security | default('none') != 'none' and 'aurora_scheduler' in group_names else [] }}"

@@ -14,9 +14,9 @@
     on_conflict: "{{ hosts_on_conflict }}"
     duplicates: "{{ hosts_duplicates }}"
     adopt: "{{ hosts_adopt }}"
-    backup: "{{ hosts_backup }}"
+    backup: "{{ 'hosts_backup' | aurora.cluster._read }}"
     brief: true
     # By preflight. It is out of date once this role has written in the same run.
     seen: "{{ _common_machine.hosts if _common_machine.hosts.content is defined and __hosts_written is not defined else omit }}"
   register: __hosts_written
-  when: hosts_manage | bool or hosts_state == 'absent'
+  when: "'hosts_manage' | aurora.cluster._read or hosts_state == 'absent'"

@@ -26,6 +26,11 @@
   changed_when: false
   register: __instances_cloudstack_found
 
+- name: Report if there is nothing to destroy
+  ansible.builtin.debug:
+    msg: "Nothing to remove: cluster {{ instances_cloudstack_cluster }} has no machines."
+  when: __instances_cloudstack_found.destroyed | length == 0
+
 - name: Require confirmation
   ansible.builtin.assert:
     that: instances_cloudstack_confirm == instances_cloudstack_cluster

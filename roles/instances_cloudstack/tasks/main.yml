@@ -22,7 +22,7 @@
       - wrong: "{{ instances_cloudstack_public_key_file | length > 0 and not __instances_cloudstack_key_file.stat.exists }}"
         text: "instances_cloudstack_public_key_file: {{ instances_cloudstack_public_key_file }} not found.
           Specify your public key file, or create one with `ssh-keygen -t ed25519`."
-      - wrong: "{{ closed and instances_cloudstack_admin_cidrs | length == 0 }}"
+      - wrong: "{{ closed and 'instances_cloudstack_admin_cidrs' | aurora.cluster._read | length == 0 }}"
         text: "instances_cloudstack_admin_cidrs is empty, so the machines would be unreachable. List the networks you connect from, such as 203.0.113.7/32."
     closed: "{{ __instances_cloudstack_has_group or instances_cloudstack_public_access | length > 0 }}"
     problems: "{{ checks | selectattr('wrong') | map(attribute='text') | list }}"
@@ -38,7 +38,7 @@
         project: "{{ instances_cloudstack_project | default(omit, true) }}"
         cluster: "{{ instances_cloudstack_cluster }}"
         machines: "{{ __instances_cloudstack_wanted }}"
-        purge: "{{ instances_cloudstack_purge }}"
+        purge: "{{ 'instances_cloudstack_purge' | aurora.cluster._read }}"
         key_pair:
           name: "{{ instances_cloudstack_key_pair }}"
           public_key_file: "{{ __instances_cloudstack_public_key_file | default(omit, true) }}"
@@ -49,9 +49,9 @@
       vars:
         group:
           name: "{{ instances_cloudstack_security_group }}"
-          admin_cidrs: "{{ instances_cloudstack_admin_cidrs }}"
+          admin_cidrs: "{{ 'instances_cloudstack_admin_cidrs' | aurora.cluster._read }}"
           admin_ports: "{{ instances_cloudstack_admin_ports }}"
-          peer_cidrs: "{{ instances_cloudstack_peer_cidrs }}"
+          peer_cidrs: "{{ 'instances_cloudstack_peer_cidrs' | aurora.cluster._read }}"
       register: __instances_cloudstack_done
 
   # Of those that were deployed before another one failed, too.

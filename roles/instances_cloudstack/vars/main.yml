@@ -12,11 +12,11 @@ __instances_cloudstack_has_group: >-
 
 __instances_cloudstack_public_access:
   method: "{{ instances_cloudstack_public_access }}"
-  admin_cidrs: "{{ instances_cloudstack_admin_cidrs }}"
+  admin_cidrs: "{{ 'instances_cloudstack_admin_cidrs' | aurora.cluster._read }}"
   admin_ports: "{{ instances_cloudstack_admin_ports }}"
   address: "{{ instances_cloudstack_public_address | default(omit, true) }}"
   first_port: "{{ instances_cloudstack_first_port }}"
-  egress: "{{ instances_cloudstack_egress }}"
+  egress: "{{ 'instances_cloudstack_egress' | aurora.cluster._read }}"
 
 # The wanted machines with all that the module wants to know.
 __instances_cloudstack_wanted: >-

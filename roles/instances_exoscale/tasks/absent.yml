@@ -24,6 +24,11 @@
   changed_when: false
   register: __instances_exoscale_found
 
+- name: Report if there is nothing to destroy
+  ansible.builtin.debug:
+    msg: "Nothing to remove: cluster {{ instances_exoscale_cluster }} has no machines."
+  when: __instances_exoscale_found.destroyed | length == 0
+
 - name: Require confirmation
   ansible.builtin.assert:
     that: instances_exoscale_confirm == instances_exoscale_cluster

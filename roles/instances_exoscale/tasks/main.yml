@@ -22,7 +22,7 @@
       - wrong: "{{ instances_exoscale_public_key_file | length > 0 and not __instances_exoscale_key_file.stat.exists }}"
         text: "instances_exoscale_public_key_file: {{ instances_exoscale_public_key_file }} not found.
           Specify your public key file, or create one with `ssh-keygen -t ed25519`."
-      - wrong: "{{ instances_exoscale_security_group | length > 0 and instances_exoscale_admin_cidrs | length == 0 }}"
+      - wrong: "{{ instances_exoscale_security_group | length > 0 and 'instances_exoscale_admin_cidrs' | aurora.cluster._read | length == 0 }}"
         text: "instances_exoscale_admin_cidrs is empty, so the machines would be unreachable. List the networks you connect from, such as 203.0.113.7/32."
     problems: "{{ checks | selectattr('wrong') | map(attribute='text') | list }}"
 
@@ -35,7 +35,7 @@
         secret: "{{ instances_exoscale_secret | default(omit, true) }}"
         cluster: "{{ instances_exoscale_cluster }}"
         machines: "{{ __instances_exoscale_wanted }}"
-        purge: "{{ instances_exoscale_purge }}"
+        purge: "{{ 'instances_exoscale_purge' | aurora.cluster._read }}"
         key_pair:
           name: "{{ instances_exoscale_key_pair }}"
           public_key_file: "{{ __instances_exoscale_public_key_file | default(omit, true) }}"
@@ -46,9 +46,9 @@
       vars:
         group:
           name: "{{ instances_exoscale_security_group }}"
-          admin_cidrs: "{{ instances_exoscale_admin_cidrs }}"
+          admin_cidrs: "{{ 'instances_exoscale_admin_cidrs' | aurora.cluster._read }}"
           admin_ports: "{{ instances_exoscale_admin_ports }}"
-          peer_cidrs: "{{ instances_exoscale_peer_cidrs }}"
+          peer_cidrs: "{{ 'instances_exoscale_peer_cidrs' | aurora.cluster._read }}"
       register: __instances_exoscale_done
 
   # Of those that were deployed before another one failed, too.

@@ -5,6 +5,11 @@
     file_type: directory
   register: __instances_local_found
 
+- name: Report if there is nothing to destroy
+  ansible.builtin.debug:
+    msg: "Nothing to remove: the set {{ instances_local_cluster }} has no machines."
+  when: __instances_local_found.files | length == 0
+
 - name: Power the machines off
   aurora.cluster.local_processes:
     processes: "{{ processes }}"

@@ -1,0 +1,13 @@
+---
+# Ansible ignores a misspelt option, and the playbook would use the default.
+- name: Check the names and values of the options
+  ansible.builtin.fail:
+    msg: |-
+      Nothing has been changed. These variables are invalid:
+      {% for problem in problems %}
+      - {{ problem }}
+      {% endfor %}
+  vars:
+    problems: "{{ hostvars | aurora.cluster._option_problems(groups) }}"
+  when: problems | length > 0
+  run_once: true

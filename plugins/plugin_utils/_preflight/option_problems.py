@@ -1,0 +1,31 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The part of preflight with which the playbooks begin that do not run all of it: misspelt names, and invalid options."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import cluster_hosts
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain_variables
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import find_problems
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import load_roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.options import list_options
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.variables import check_names
+
+
+def find_option_problems(hostvars: Any, groups: Mapping[str, list[str]]) -> list[str]:
+    """The filter _option_problems: return a line for each misspelt variable, and for each invalid option of a playbook."""
+    known, hosts = load_roles(), cluster_hosts(groups) or ["localhost"]
+    options, problems, names = set(list_options(known)), Problems(hosts), {}
+    for host in hosts:
+        names[host] = [name for name in hostvars.raw_get(host) if not name.startswith("ansible_")]
+        given = [name for name in names[host] if name in options]
+        for name, value in plain_variables(hostvars[host], given).items() if given else ():
+            for problem in () if isinstance(value, Unresolved) else find_problems(name, value, known):
+                problems.add(problem, host)
+    check_names(names, known, problems, Problems(hosts))  # only preflight shows the warnings
+    return list(problems.lines())

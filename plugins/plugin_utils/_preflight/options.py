@@ -1,0 +1,72 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The playbooks' options, such as jobs_only, and the names that are probably meant as one of them."""
+
+from __future__ import annotations
+
+import functools
+from pathlib import Path
+
+from ansible import context
+from ansible.parsing.dataloader import DataLoader
+from ansible.utils.vars import load_extra_vars
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import COLLECTION, Known
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import misspelt
+
+
+@functools.cache
+def _list_playbooks() -> list[str]:
+    return sorted(path.stem for path in Path(COLLECTION, "playbooks").glob("[a-z]*.yml"))
+
+
+def find_prefix(name: str) -> str:
+    """Return how the options of a playbook begin, if a name begins like that: jobs_ for jobs, import_ for import_jobs."""
+    if name.startswith("update_machines_"):
+        return "update_machines_"
+    word, gap, _rest = name.partition("_")
+    return word + gap if gap and any(f"{stem}_".startswith(word + gap) for stem in _list_playbooks()) else ""
+
+
+def list_options(known: Known) -> list[str]:
+    """Return the variables that belong to a playbook and to no role."""
+    own = (
+        name
+        for name in known.inventory
+        if not known.role_of(name) and not name.startswith(("aurora_cluster_", "cluster_"))
+    )
+    return [name for name in own if find_prefix(name) or name == "machines"]
+
+
+def _find_meant(name: str, known: Known) -> str | None:
+    """Return the option that differs from a name only by a typo, by case, by hyphens, by one more word, or by the order of words."""
+    tidy = name.lower().replace("-", "_")
+    options = list_options(known)
+    if not (prefix := find_prefix(tidy)):
+        return None
+    words = set(tidy.split("_"))
+    similar = (
+        option
+        for option in options
+        if option.startswith(prefix) and set(option.split("_")) <= words and len(words) <= len(option.split("_")) + 1
+    )
+    # For update_machines_security_only, the option that the name begins with is the better guess.
+    return misspelt(tidy, options, prefix) or min(similar, key=lambda option: not tidy.startswith(option), default=None)
+
+
+def _is_meant_for_this_run(name: str) -> bool:
+    """Tell whether a name cannot be for somebody else's role, which may well have variables such as backup_keep_days."""
+    prefix = find_prefix(name.lower().replace("-", "_"))
+    called = [Path(path).name.removesuffix(".yml").rpartition(".")[2] for path in context.CLIARGS.get("args") or ()]
+    return (
+        prefix.count("_") > 1
+        or any(f"{stem}_".startswith(prefix) for stem in called)
+        or name in load_extra_vars(DataLoader())
+    )
+
+
+def check_option_name(name: str, known: Known) -> tuple[str | None, str | None]:
+    """Return (problem, warning) for an unknown name that resembles an option of a playbook."""
+    if not (meant := _find_meant(name, known)):
+        return None, None
+    text = f"{name} is not an option of any playbook: did you mean {meant}?"
+    return (text, None) if _is_meant_for_this_run(name) else (None, text)
