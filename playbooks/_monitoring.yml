@@ -1,8 +1,8 @@
 ---
-# After _look.yml. `monitors` are the machines whose monitoring is brought up to date, and `machines` those that get an exporter of their own figures.
+# After _look.yml. `monitors` are the machines whose monitoring is updated, and `exporter_hosts` are the machines that get a node exporter.
 - name: Expose machine metrics to Prometheus
   hosts: "{{ groups['cluster_monitoring'] | default([])
-    | ternary(machines | default(hostvars | default({}) | aurora.cluster.plan_hosts(states=['new'])), 'all:!all') }}"
+    | ternary(exporter_hosts | default(hostvars | default({}) | aurora.cluster.plan_hosts(states=['new'])), 'all:!all') }}"
   gather_facts: false
   strategy: ansible.builtin.free
   become: true

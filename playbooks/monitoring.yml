@@ -38,7 +38,7 @@
 - name: Deploy monitoring
   ansible.builtin.import_playbook: _monitoring.yml
   vars:
-    machines: "{{ groups['aurora_cluster'] }}"
+    exporter_hosts: "{{ groups['aurora_cluster'] }}"
 
 - name: Finish the run
   ansible.builtin.import_playbook: verify.yml

@@ -24,7 +24,7 @@
   any_errors_fatal: true
   become: true
   vars: &proxy
-    __proxy: "{{ aurora_cluster_proxy | default({}) }}"
+    __proxy: "{{ 'aurora_cluster_proxy' | aurora.cluster._read }}"
   tasks:
     - name: Determine which machines to update
       ansible.builtin.import_tasks: tasks/choose.yml

@@ -57,6 +57,11 @@ def begin(
             **about,
             "refusal": "Cannot determine the scheduler type from the inventory. Set aurora_scheduler_release and unset aurora_scheduler_replace.",
         }
+    if len(set(wanted)) > 1:  # the plan has one kind, and each machine would install its own
+        return {
+            **about,
+            "refusal": "The inventory specifies both scheduler types. Set aurora_scheduler_release for the whole group aurora_scheduler, or for none of it.",
+        }
     if former == wanted[0]:
         if ENDED in files:
             refusal = (

@@ -116,6 +116,12 @@ def test_an_option_counts_if_only_the_cluster_s_machines_have_it(tmp_path):
 
 
 @pytest.mark.ansible
+def test_the_confirmation_of_a_reset_has_each_machine_s_own_value(tmp_path):
+    result = play(tmp_path, "reset", groups="{zookeeper: {hosts: {there: {reset_data: y}}}}")
+    assert "would be permanently deleted on there. " in " ".join(result.stdout.split())
+
+
+@pytest.mark.ansible
 @pytest.mark.parametrize("arguments", [["backup_schedule", "-e", "backup_schedule=never"], ["hosts_absent"]])
 def test_nothing_to_remove_is_a_note(tmp_path, arguments):
     result = play(tmp_path, *arguments, "--check", "-e", "aurora_cluster_name=never-deployed ansible_become=false")

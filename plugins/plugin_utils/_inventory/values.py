@@ -23,7 +23,7 @@ def is_number(value, of=(int,)):
 
 
 def is_true(value):
-    """Return what a boolean means. The checks use this directly, because they go on after an invalid value, which counts as false."""
+    """Return what a boolean means. The checks use this directly, because they continue after an invalid value, which counts as false."""
     return boolean(value, strict=False)
 
 

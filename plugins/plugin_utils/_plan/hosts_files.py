@@ -10,7 +10,7 @@ from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._hosts.blocks import OURS
 from ansible_collections.aurora.cluster.plugins.module_utils._hosts.entries import canonical
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.values import is_true
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 
 MACHINE = "_common_machine"
 BLOCK = re.compile(f"^{OURS.format(mark='BEGIN')}.*?^{OURS.format(mark='END')}", re.MULTILINE | re.DOTALL)
@@ -27,7 +27,7 @@ def raw(hostvars: Any, host: str) -> Mapping[str, Any]:
 
 def names_all(variables: Mapping[str, Any]) -> bool:
     """Return whether a machine's hosts file should have the names of all machines."""
-    managed = is_true(variables.get("hosts_manage", True))
+    managed = read(variables, "hosts_manage")
     return managed and variables.get("hosts_on_missing", "fail") == "fail"
 
 

@@ -4,7 +4,7 @@
   aurora.cluster.deb_packages:
     packages: [prometheus-node-exporter]
     bring: "{{ cluster_monitoring_package_source.directory | default(omit) }}"
-  environment: "{{ aurora_cluster_proxy | default({}) }}"
+  environment: "{{ 'aurora_cluster_proxy' | aurora.cluster._read }}"
   register: __cluster_monitoring_installed
   when: cluster_monitoring_install_method == 'package'
 

@@ -61,7 +61,7 @@ __cluster_monitoring_prometheus:
   environment: "{{ {'PROMETHEUS_ARGS': {
       'config.file': __cluster_monitoring_directory ~ '/prometheus.yml',
       'storage.tsdb.path': cluster_monitoring_data_dir,
-      'storage.tsdb.retention.time': cluster_monitoring_retention,
+      'storage.tsdb.retention.time': 'cluster_monitoring_retention' | aurora.cluster._read,
       'web.console.libraries': __cluster_monitoring_directory ~ '/consoles',
       'web.console.templates': __cluster_monitoring_directory ~ '/consoles',
       'web.external-url': __cluster_monitoring_url,

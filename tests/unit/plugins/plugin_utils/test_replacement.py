@@ -157,6 +157,11 @@ def test_a_replacement_that_cannot_be(kinds, wanted, leader, files, refusal):
     assert refusal in found["refusal"]
 
 
+def test_all_schedulers_must_get_the_same_kind():
+    mixed = {**hostvars(OLD, "java"), "two": hostvars(OLD, "embedded")["two"]}
+    assert "both scheduler types" in _replacement.begin(mixed, GROUPS, {"one": [], "two": []})["refusal"]
+
+
 def test_a_master_has_to_end_the_old_tasks():
     found = _replacement.begin(hostvars(OLD, "java"), {**GROUPS, "mesos_master": []}, {"one": []})
     assert "The group mesos_master is empty" in found["refusal"]
