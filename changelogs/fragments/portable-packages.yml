@@ -11,3 +11,5 @@ minor_changes:
   - >-
     packages - build on the first machine of ``devtools`` if the controller cannot build, for example without a compiler or dpkg.
     ``packages_build_machine`` names another machine. The controller does the downloads.
+  - >-
+    ``aurora_cluster_untested_systems: true`` admits machines with Ubuntu 24.04, with a warning in each run. The collection has not been tested there.

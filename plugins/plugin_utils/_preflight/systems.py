@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.plugin_utils import _mesos
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import reader
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import effective_value
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 
@@ -16,6 +17,8 @@ Variables = Mapping[str, Any]
 
 DEBIAN_13 = "Debian 13"
 TESTED = ("Debian 12", DEBIAN_13)
+UNTESTED = ("Ubuntu 24.04",)
+GATE = "aurora_cluster_untested_systems"
 AMD64 = "x86_64"
 # The second one only with a Mesos that the user brings.
 ARCHITECTURES = (AMD64, "aarch64")
@@ -27,7 +30,16 @@ def check_release(variables: Variables, system: Variables, host: str, problems: 
     release, name = _mesos.name_release(system), system["name"] or "an unknown operating system"
     if release in TESTED:
         return
-    problems.add(f"runs {name}, which is not supported: use Debian 12 or 13", host)
+    admitted = reader.read(variables, GATE)
+    if admitted and release in UNTESTED:
+        warnings.add(f"runs {name}, on which this collection has not been tested ({GATE} is set)", host)
+        return
+    more = ""
+    if release in UNTESTED:
+        more = f", or set {GATE} to true to try this untested system"
+    elif admitted:
+        more = f" ({GATE} admits only {' and '.join(UNTESTED)})"
+    problems.add(f"runs {name}, which is not supported: use Debian 12 or 13{more}", host)
 
 
 def gets_embedded_mesos(variables: Variables, defaults: Variables, prefix: str) -> bool:

@@ -14,7 +14,35 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems
 from test_preflight_machines import CLUSTERD, MACHINE, TRIXIE, said_of
 
 NOBLE = {"id": "ubuntu", "version": "24.04", "name": "Ubuntu 24.04.3 LTS"}
+ADMITTED = {"aurora_cluster_untested_systems": True}
 OWN = {"directory": "/srv/arm64"}
+
+
+@pytest.mark.parametrize("variables", [{}, {"aurora_cluster_untested_systems": "no"}])
+def test_the_refusal_of_ubuntu_names_the_variable(variables):
+    (line,), warnings = said_of({"system": NOBLE}, variables)
+    assert ("set aurora_cluster_untested_systems to true" in line, warnings) == (True, [])
+
+
+@pytest.mark.parametrize("value", [True, "true", "yes"])
+def test_ubuntu_is_admitted_with_a_warning(value):
+    problems, (line,) = said_of({"system": NOBLE}, {"aurora_cluster_untested_systems": value})
+    assert problems == []
+    assert line.startswith("host a: runs Ubuntu 24.04.3 LTS, on which this collection has not been tested")
+
+
+def test_debian_gets_no_warning():
+    assert said_of({}, ADMITTED) == ([], [])
+
+
+@pytest.mark.parametrize(
+    ("system", "version"), [("ubuntu", "22.04"), ("debian", "11"), ("fedora", "13"), ("pop", "24.04")]
+)
+def test_no_other_system_is_admitted(system, version):
+    machine = {"system": {"id": system, "version": version, "name": system}}
+    (line,), _warnings = said_of(machine, ADMITTED)
+    assert line.endswith("use Debian 12 or 13 (aurora_cluster_untested_systems admits only Ubuntu 24.04)")
+    assert "aurora_cluster_untested_systems" not in said_of(machine)[0][0]
 
 
 def test_a_version_means_nothing_without_its_system():
@@ -25,6 +53,7 @@ def test_a_version_means_nothing_without_its_system():
 
 
 def test_clusterd_comes_from_the_archive_of_the_system():
+    assert said_of({"system": NOBLE}, {**ADMITTED, **CLUSTERD}, ["mesos_master"])[0] == []
     for system, suite in ((NOBLE, "Ubuntu/noble"), (MACHINE["system"], "Debian/bookworm"), (None, "Debian/bookworm")):
         archive = _mesos.choose_archive("clusterd", system)
         assert (archive["url"].endswith(f"/{suite}"), archive["suites"]) == (True, [suite.partition("/")[2]])
@@ -62,7 +91,7 @@ def test_aarch64_needs_another_mesos(component, variables, refused):
     ("machine", "expected"),
     [
         ({"system": TRIXIE, "service_manager": "tini"}, ""),
-        ({"system": NOBLE}, "which is not supported"),
+        ({"system": NOBLE}, "set aurora_cluster_untested_systems to true"),
         ({"architecture": "aarch64"}, "Mesos can be built only on amd64"),
         ({"user": {"name": "admin", "id": 1000}}, "installing the compiler requires root"),
     ],
