@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Tell what the collection installed on this machine. Nothing else may be overwritten or removed.
 
-The record is a directory. packages/NAME is an empty file for each package that the collection installed. components/NAME lists the files of a
+The record is a directory. packages/NAME is a file for each package that the collection installed. components/NAME lists the files of a
 component, and stays while the component's data stays. Releases up to 0.4 kept no record, so their work is recognized by its content.
 """
 
@@ -50,12 +50,12 @@ def read_text(path: str, size: int = -1) -> str:
         return ""
 
 
-def read_installed_packages() -> dict[str, dict[str, str]]:
-    """Return package -> configuration file -> the MD5 that the file has in the package."""
-    found = {}
+def read_installed_packages(with_removed: bool = False) -> dict[str, dict[str, str]]:
+    """Return package -> configuration file -> the MD5 that the file has in the package. with_removed: include packages that were not purged."""
+    found, absent = {}, "not-installed" if with_removed else "config-files|not-installed"
     for stanza in read_text(DPKG_STATUS).split("\n\n"):
         name = re.search(r"^Package: (\S+)", stanza, re.MULTILINE)
-        if name and not re.search(r"^Status: .* (config-files|not-installed)$", stanza, re.MULTILINE):
+        if name and not re.search(rf"^Status: .* ({absent})$", stanza, re.MULTILINE):
             found[name[1]] = dict(re.findall(r"^ (/.*) ([0-9a-f]{32})\b", stanza, re.MULTILINE))
     return found
 
@@ -95,8 +95,14 @@ def write_record(name: str, lines: Iterable[str] = ()) -> None:
 
 def record_packages(names: Iterable[str]) -> None:
     """Record the packages that are about to be installed. A package that is there in another version keeps its owner."""
-    for name in {*names} - {*read_installed_packages()}:
-        write_record(f"packages/{name}")
+    left_behind = read_installed_packages(with_removed=True)
+    for name in {*names} - {*read_installed_packages(), *list_recorded_packages()}:
+        write_record(f"packages/{name}", ["had settings"] if name in left_behind else [])
+
+
+def had_settings(name: str) -> bool:
+    """Return whether the configuration and data of a package are older than its installation, so that they may be the user's."""
+    return "had settings" in read_text(f"{RECORD}/packages/{name}")
 
 
 def forget_removed_packages() -> None:
@@ -151,7 +157,7 @@ def is_our_unit(path: str) -> bool:
 def is_packaged(run: Callable, path: str) -> bool:
     """Return whether a file, or the target of a link, is as a package installed it."""
     real = os.path.realpath(path)
-    for files in read_installed_packages().values():
+    for files in read_installed_packages(with_removed=True).values():
         if real in files:
             return not find_edited({real: files[real]})
     # dpkg knows a file in /usr/lib by either of its names.

@@ -1,11 +1,9 @@
 ---
 # After the last component is off the machine. Packages that came because others need them, such as Java, stay.
 - name: Remove the component packages
-  ansible.builtin.apt:
-    name: "{{ _common_software.packages }}"
-    state: absent
+  aurora.cluster.software_absent:
+    packages: "{{ _common_software.packages }}"
     purge: "{{ _common_with_data }}"
-    lock_timeout: 120
   when: _common_software.packages | length > 0
 
 - name: Remove the unpacked archives and the shared files
