@@ -111,7 +111,7 @@ def test_a_tarballs_scheduler_is_told_of_its_java():
         "-Xbootclasspath/a:/usr/share/java/jaxb-api.jar -XX:MaxRAMPercentage=50.0 "
         "-Djava.net.preferIPv4Stack=true -Djava.library.path=/usr/lib:/usr/local/lib"
     )
-    assert {"JAVA_HOME=/opt/jdk8", f"JAVA_OPTS={options}"} <= set(scheduler.environment)
+    assert {"AURORA_JAVA_HOME=/opt/jdk8", f"JAVA_OPTS={options}"} <= set(scheduler.environment)
     assert not FOUR.machine("south").package("aurora-scheduler").is_installed
 
 
