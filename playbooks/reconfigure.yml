@@ -13,6 +13,18 @@
     components: [mesos_slave]
     operation: reconfigure
 
+- name: Plan the drains
+  hosts: "{{ hostvars | default({}) | aurora.cluster.plan_hosts('mesos_slave', 'renew') }}"
+  gather_facts: false
+  strategy: ansible.builtin.linear
+  any_errors_fatal: true
+  become: true
+  tasks:
+    - name: Show which jobs can delay a drain
+      ansible.builtin.include_role:
+        name: aurora.cluster.mesos_slave
+        tasks_from: _drain_plan
+
 # An agent's name may be what changes.
 - name: Write the hosts files
   ansible.builtin.import_playbook: hosts.yml

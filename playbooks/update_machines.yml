@@ -63,6 +63,14 @@
         lines: "{{ __aurora_cluster_updates.table }}"
       run_once: true
 
+    - name: Show which jobs can delay a drain
+      ansible.builtin.include_role:
+        name: aurora.cluster.mesos_slave
+        tasks_from: _drain_plan
+      vars:
+        mesos_slave_drain_agents: "{{ __aurora_cluster_updates.drains | aurora.cluster.agent_names(hostvars) }}"
+      when: __aurora_cluster_updates.drains | length > 0
+
     - name: Refuse unsafe updates
       ansible.builtin.include_tasks: tasks/refuse.yml
       vars:

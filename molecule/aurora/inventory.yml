@@ -12,6 +12,8 @@ all:
     aurora_scheduler_install_method: archive
     # Three JVMs that start on one busy computer.
     aurora_scheduler_health_timeout: 600
+    # SLA policies for small jobs without a quota.
+    aurora_scheduler_options: {min_required_instances_for_sla_check: 2, sla_aware_kill_non_prod: true, host_maintenance_polling_interval: 5secs}
 
 aurora_cluster:
   vars:

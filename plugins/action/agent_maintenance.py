@@ -29,10 +29,12 @@ class ActionModule(Action):
     def run(self, tmp=None, task_vars=None):
         result = super().run(tmp, task_vars)
         timeout, began, said, changed = int(self._task.args.get("timeout", 600)), time.monotonic(), "", False
-        led = began
+        led, delayed, overdue = began, 0.0, False  # delayed: seconds for which SLA policies have held the drain back
         while True:
             answer = self._execute_module(
-                module_name="aurora.cluster.agent_maintenance", module_args=self._task.args, task_vars=task_vars
+                module_name="aurora.cluster.agent_maintenance",
+                module_args={**self._task.args, "overdue": overdue},
+                task_vars=task_vars,
             )
             waited = time.monotonic() - began
             if answer.pop("absent", False) and time.monotonic() - led < TAKING_OVER:
@@ -51,7 +53,17 @@ class ActionModule(Action):
                         f"No agent is registered as {', '.join(unknown)}, so there is nothing to change in Mesos."
                     )
                 break
-            if waited > timeout:
+            held = answer.get("held") or []
+            if held and "overridden" not in result:
+                delayed = waited
+                if overdue:
+                    result["overridden"] = held
+                    Display().warning(
+                        f"SLA policies delayed the drain for more than {timeout} s, so it goes on against them: {'; '.join(held)}. "
+                        "To stop instead, set mesos_slave_drain_strict_sla: true."
+                    )
+                overdue = waited > timeout
+            if waited > delayed + timeout:
                 result.update(
                     failed=True,
                     msg=(
@@ -60,8 +72,10 @@ class ActionModule(Action):
                     ),
                 )
                 break
-            if answer["left"] and said != (said := in_words(answer["left"])):
-                Display().display(f"{waited:4.0f} s of {timeout} s: {said}")
+            waiting_for = f". Waiting for the SLA policy of {'; '.join(held)}" if held and not overdue else ""
+            if answer["left"] and said != (said := in_words(answer["left"]) + waiting_for):
+                limit = timeout if waiting_for else round(delayed) + timeout
+                Display().display(f"{waited:4.0f} s of {limit} s: {said}")
             time.sleep(PAUSE)
         if self._task.args.get("state") == "drained" and not self._task.check_mode:
             result["waited"] = round(time.monotonic() - began, 1)

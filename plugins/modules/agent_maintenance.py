@@ -13,7 +13,9 @@ description:
   - Runs on any machine that can reach the masters and schedulers.
   - To drain agents, the module has Aurora move its tasks (C(drainHosts)), if there are O(schedulers), and then has Mesos kill the remaining tasks
     (C(DRAIN_AGENT)). It waits until the agents have no tasks, and shows on the terminal how many are left.
-  - If the time runs out, the agents continue to drain. Run the same task again to continue waiting, or use V(active) to cancel the draining.
+  - With the upstream scheduler, an agent that runs a job with an SLA policy is drained with C(slaDrainHosts). If a policy still protects a task after
+    O(timeout), the module warns, overrides the policy, and waits for O(timeout) again.
+  - If the time runs out otherwise, the agents continue to drain. Run the same task again to continue waiting, or use V(active) to cancel the draining.
 options:
   state:
     description:
@@ -60,6 +62,16 @@ options:
     description: Whether to drain the agents even if the other agents lack the resources for all of their tasks. Some tasks then stay pending.
     type: bool
     default: false
+  strict_sla:
+    description: Whether to fail after O(timeout) instead of overriding an SLA policy.
+    type: bool
+    default: false
+    version_added: 1.0.0
+  overdue:
+    description: Internal. The action plugin sets it when O(timeout) is over.
+    type: bool
+    default: false
+    version_added: 1.0.0
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes
   - ansible.builtin.action_common_attributes.flow
@@ -98,6 +110,18 @@ unknown:
   type: list
   elements: str
   version_added: 0.3.0
+held:
+  description: The jobs whose SLA policy protected a task on the agents in the last step.
+  returned: when O(state=drained)
+  type: list
+  elements: str
+  version_added: 1.0.0
+overridden:
+  description: The jobs whose SLA policy was overridden after O(timeout).
+  returned: when a policy was overridden
+  type: list
+  elements: str
+  version_added: 1.0.0
 waited:
   description: Seconds until the agents were drained.
   returned: when O(state=drained), except in check mode
@@ -107,7 +131,7 @@ waited:
 import http.client
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.aurora.cluster.plugins.module_utils._agents import maintenance
+from ansible_collections.aurora.cluster.plugins.module_utils._agents import maintenance, sla
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 
 MEMBER = {
@@ -124,9 +148,12 @@ def drain(mesos: maintenance.Mesos, aurora: maintenance.Aurora, state: dict, wan
     if begins and not wanted["overload"]:
         maintenance.refuse_overload(state, names)
     left = {} if only_tell else maintenance.drain(mesos, aurora, state, names)
+    held = aurora.find_policies(list(left)) if left else {}
+    if overriding := bool(held and wanted["overdue"]):
+        maintenance.override_policies(aurora, held, wanted["strict_sla"])
     # Its tasks are not known before it is back, and it must not be taken for empty.
     left.update({} if only_tell else {name: [] for name in maintenance.returning(state, names)})
-    return {"changed": bool(begins), "left": left}
+    return {"changed": bool(begins) or overriding, "left": left, "held": sla.list_jobs(held)}
 
 
 def change(module: AnsibleModule) -> dict:
@@ -151,6 +178,8 @@ def main() -> None:
             "schedulers": {"type": "list", "elements": "dict", "default": [], "options": MEMBER},
             "timeout": {"type": "int", "default": 600},
             "overload": {"type": "bool", "default": False},
+            "strict_sla": {"type": "bool", "default": False},
+            "overdue": {"type": "bool", "default": False},
         },
         supports_check_mode=True,
     )

@@ -38,9 +38,9 @@ def leader() -> str:
     return leading[0]
 
 
-def tasks() -> tuple[dict[str, dict], Counter]:
+def tasks(key: str = JOB) -> tuple[dict[str, dict], Counter]:
     """The tasks that run, by their ids, and the states of those that have ended."""
-    said = CLUSTER.machine("one").run(f"aurora job status --write-json {JOB}")
+    said = CLUSTER.machine("one").run(f"aurora job status --write-json {key}")
     [job] = json.loads(said.stdout) if said.rc == 0 else [{"active": [], "inactive": []}]
     running = {
         one["assignedTask"]["taskId"]: one["assignedTask"] for one in job["active"] if one["status"] == "RUNNING"
@@ -48,10 +48,10 @@ def tasks() -> tuple[dict[str, dict], Counter]:
     return running, Counter(one["status"] for one in job["inactive"])
 
 
-def all_running() -> dict[str, dict]:
+def all_running(key: str = JOB, count: int = COUNT) -> dict[str, dict]:
     """The job's tasks, awaited."""
     deadline = time.monotonic() + 600
-    while len((now := tasks())[0]) < COUNT:
+    while len((now := tasks(key))[0]) < count:
         assert time.monotonic() < deadline, now
         time.sleep(1)
     return now[0]

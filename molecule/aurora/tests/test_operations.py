@@ -8,6 +8,7 @@ import hashlib
 import os
 import shutil
 import time
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -57,6 +58,65 @@ def test_a_drained_agent_gives_its_tasks_to_the_others():
     assert busy not in {task["slaveHost"] for task in operation.after.values()}
     assert operation.lost == 0
     play("undrain", machines=busy)
+
+
+SHOP = "example/www-data/prod/shop"
+WITH_POLICY = """
+jobs = [Service(
+    cluster='example', role='www-data', environment='prod', name='shop', instances=2, constraints={'host': 'limit:1'},
+    sla_policy=CountSlaPolicy(count=1, duration_secs=%d),
+    task=Task(processes=[Process(name='wait', cmdline='exec sleep 100000')], resources=Resources(cpu=0.1, ram=16*MB, disk=16*MB)))]
+"""
+
+
+@pytest.fixture
+def shop(request) -> Iterator[tuple[str, set[str]]]:
+    """An agent of a job with an SLA policy, and the ids of the job's tasks. The parameter is the policy's duration."""
+    one = CLUSTER.machine("one")
+    one.check_output(f"echo %s >shop.aurora && aurora job create {SHOP} shop.aurora", WITH_POLICY % request.param)
+    running = all_running(SHOP, 2)
+    agent = next(iter(running.values()))["slaveHost"]
+    yield agent, set(running)
+    one.check_output(f"aurora job killall --no-batching {SHOP}")
+    play("undrain", machines=agent)
+
+
+@pytest.mark.parametrize("shop", [3600], indirect=True)
+def test_a_drain_waits_for_an_sla_policy_until_its_time_limit(shop):
+    agent, before = shop
+    named = f"www-data/prod/shop (1 of its instances must have run for 3600 s) on {agent}"
+    asked = {"machines": agent, "mesos_slave_drain_timeout": 20, "mesos_slave_drain_strict_sla": "yes"}
+    planned = CLUSTER.play("playbooks/drain.yml", "--check", variables=asked)
+    assert f"can delay each drain by up to 20 s. After that, the run stops: {named}" in planned.words
+
+    strict = CLUSTER.play("playbooks/drain.yml", variables=asked)
+    assert strict.status != 0
+    assert f"SLA policies still delay the drain: {named}" in strict.words
+    deadline = time.monotonic() + 300
+    while agent in {task["slaveHost"] for task in all_running().values()}:
+        assert time.monotonic() < deadline, "the job without a policy did not leave"
+        time.sleep(1)
+    assert set(tasks(SHOP)[0]) == before
+
+    said = play("drain", machines=agent, mesos_slave_drain_timeout=60)
+    assert f"so it goes on against them: {named}" in said
+    assert agent not in {task["slaveHost"] for task in all_running(SHOP, 2).values()}
+
+
+@pytest.mark.parametrize("shop", [1], indirect=True)
+def test_a_drain_goes_on_as_soon_as_an_sla_policy_is_met(shop):
+    agent, _before = shop
+    play("drain", machines=agent, mesos_slave_drain_strict_sla=True)
+    assert agent not in {task["slaveHost"] for task in all_running(SHOP, 2).values()}
+
+
+def test_a_stopped_scheduler_has_not_failed():
+    for name in NAMES:
+        state = CLUSTER.machine(name).check_output(
+            "systemctl stop aurora-scheduler; systemctl is-active aurora-scheduler; systemctl start aurora-scheduler"
+        )
+        assert state == "inactive", name
+    leader()
 
 
 def test_another_build_comes_to_one_scheduler_after_another(tmp_path):

@@ -5,6 +5,7 @@
     agents: "{{ mesos_slave_drain_agents }}"
     masters: "{{ groups['mesos_master'] | aurora.cluster.members(hostvars, 'mesos_master') }}"
     schedulers: "{{ groups['aurora_scheduler'] | default([]) | aurora.cluster.members(hostvars, 'aurora_scheduler') }}"
-    timeout: "{{ mesos_slave_drain_timeout }}"
-    overload: "{{ 'mesos_slave_drain_overload' | aurora.cluster._read }}"
+    timeout: "{{ __mesos_slave_drain.timeout }}"
+    strict_sla: "{{ __mesos_slave_drain.strict_sla }}"
+    overload: "{{ __mesos_slave_drain.overload }}"
   run_once: true

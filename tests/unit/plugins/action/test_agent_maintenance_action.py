@@ -10,6 +10,7 @@ from ansible_collections.aurora.cluster.plugins.action import agent_maintenance
 
 NOBODY = {"failed": True, "msg": "No Aurora scheduler accepted drainHosts", "absent": True}
 GOES_ON = {"left": {"a": ["web"]}, "changed": True}
+HELD = {**GOES_ON, "held": ["web on a"]}
 
 
 @pytest.fixture
@@ -24,7 +25,13 @@ def drain(monkeypatch: pytest.MonkeyPatch):
         left = list(answers)
         action = object.__new__(agent_maintenance.ActionModule)
         action._task = SimpleNamespace(args={"state": "drained"}, check_mode=False)
-        action._execute_module = lambda **_more: dict(left.pop(0) if len(left) > 1 else left[0])
+
+        def execute(module_args: dict, **_more: object) -> dict:
+            if left[0] is HELD and not module_args["overdue"]:  # a policy that is never met
+                return dict(HELD)
+            return dict(left.pop(0) if len(left) > 1 else left[0])
+
+        action._execute_module = execute
         return action.run()
 
     return run
@@ -44,3 +51,16 @@ def test_not_for_ever(drain):
 def test_a_refusal_ends_it_at_once(drain):
     done = drain({"failed": True, "msg": "no room", "absent": False}, GOES_ON)
     assert (done["failed"], done["msg"]) == (True, "no room")
+
+
+def test_tasks_get_the_time_limit_again_after_their_policy_was_overridden(drain):
+    done = drain(HELD, *[GOES_ON] * 20, {"left": {}})
+    assert (done.get("failed"), done["overridden"]) == (None, ["web on a"])
+    assert done["waited"] > 900
+
+
+@pytest.mark.parametrize(("answer", "limit"), [(GOES_ON, 600), (HELD, 1200)])
+def test_a_drain_that_never_ends_times_out(drain, answer, limit):
+    done = drain(answer)
+    assert done["msg"].startswith("Timed out")
+    assert limit < done["waited"] < limit + 100

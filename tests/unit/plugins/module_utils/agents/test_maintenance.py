@@ -4,7 +4,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.module_utils._agents import maintenance
+from ansible_collections.aurora.cluster.plugins.module_utils._agents import maintenance, sla
 from ansible_collections.aurora.cluster.plugins.modules import agent_maintenance
 
 
@@ -21,12 +21,16 @@ def state(*agents: dict) -> dict:
 class Calls:
     """Mesos and Aurora, who only note what is asked of them."""
 
-    def __init__(self, modes: dict[str, str]) -> None:
-        self.modes, self.said = modes, []
+    def __init__(self, modes: dict[str, str], policies: dict | None = None) -> None:
+        self.modes, self.said, self.policies, self.hosts = modes, [], policies or {}, {}
+
+    def find_policies(self, hosts: list[str]) -> dict[str, list[str]]:
+        return {host: jobs for host, jobs in self.policies.items() if host in hosts}
 
     def call(self, call: str, what: dict | list[str]) -> dict[str, str]:
         if call != "maintenanceStatus":
             self.said.append(call)
+            self.hosts[call] = what
         return {} if isinstance(what, dict) else self.modes
 
 
@@ -128,5 +132,53 @@ def test_a_drain_goes_on_while_a_new_master_has_not_heard_of_the_agent():
     after = {**state(agent("b", "S1")), "recovered_slaves": [{"id": "S0", "hostname": "a"}]}
     wanted = {"agents": ["a"], "overload": False}
     calls = Calls({})
-    assert agent_maintenance.drain(calls, calls, after, wanted, False) == {"changed": False, "left": {"a": []}}
+    assert agent_maintenance.drain(calls, calls, after, wanted, False) == {
+        "changed": False,
+        "left": {"a": []},
+        "held": [],
+    }
     assert calls.said == []
+
+
+def test_only_agents_with_a_policy_wait_for_it():
+    calls = Calls({"a": "NONE", "b": "NONE"}, {"a": ["shop"]})
+    maintenance.drain(calls, calls, state(agent("a", "S0"), agent("b", "S1")), ["a", "b"])
+    assert (calls.hosts["slaDrainHosts"], calls.hosts["drainHosts"]) == (["a"], ["b"])
+    assert "DRAIN_AGENT" not in calls.said
+
+
+@pytest.mark.parametrize(
+    ("overdue", "strict", "said"), [(False, False, []), (False, True, []), (True, False, ["drainHosts"])]
+)
+def test_a_policy_is_overridden_only_after_the_time_limit(overdue, strict, said):
+    calls = Calls({"a": "DRAINING"}, {"a": ["shop"]})
+    wanted = {"agents": ["a"], "overdue": overdue, "strict_sla": strict}
+    step = agent_maintenance.drain(calls, calls, state(agent("a", "S0", deactivated=True)), wanted, False)
+    assert (calls.said, step["held"]) == (said, ["shop on a"])
+
+
+def test_a_strict_drain_stops_instead():
+    calls = Calls({"a": "DRAINING"}, {"a": ["shop"]})
+    wanted = {"agents": ["a"], "overdue": True, "strict_sla": True}
+    with pytest.raises(maintenance.Refused, match="still delay the drain: shop on a"):
+        agent_maintenance.drain(calls, calls, state(agent("a", "S0", deactivated=True)), wanted, False)
+    assert calls.said == []
+
+
+def test_each_kind_of_policy_is_described():
+    def task(name: str, host: str, **policy: dict) -> dict:
+        job = {"role": "www", "environment": "prod", "name": name}
+        return {"assignedTask": {"slaveHost": host, "task": {"job": job, **({"slaPolicy": policy} if policy else {})}}}
+
+    tasks = [
+        *(task("a", host, countSlaPolicy={"count": 2, "durationSecs": 60}) for host in ("one", "one", "two")),
+        task("b", "one", percentageSlaPolicy={"percentage": 95.0, "durationSecs": 0}),
+        task("c", "two", coordinatorSlaPolicy={"coordinatorUrl": "http://ann:secret@example.org"}),
+        task("plain", "three"),
+    ]
+    assert list(sla.group_policies(tasks)) == ["one", "two"]
+    assert sla.list_jobs(sla.group_policies(tasks)) == [
+        "www/prod/a (2 of its instances must have run for 60 s) on one, two",
+        "www/prod/b (95% of its instances must have run for 0 s) on one",
+        "www/prod/c (its coordinator must agree) on two",
+    ]

@@ -1,0 +1,18 @@
+---
+# The part of a plan that names the jobs which can delay the drain of mesos_slave_drain_agents.
+- name: Find the jobs with an SLA policy on the agents
+  aurora.cluster.sla_policy_info:
+    agents: "{{ mesos_slave_drain_agents }}"
+    schedulers: "{{ groups['aurora_scheduler'] | default([]) | aurora.cluster.members(hostvars, 'aurora_scheduler') }}"
+  register: __mesos_slave_policies
+  run_once: true
+
+- name: Show the jobs that can delay a drain
+  aurora.cluster.show:
+    lines: "{{ [__mesos_slave_heading] + __mesos_slave_policies.jobs | map('regex_replace', '^', '  ') }}"
+  vars:
+    __mesos_slave_heading: >-
+      The SLA policies of these jobs can delay each drain by up to {{ __mesos_slave_drain.timeout }} s. After that,
+      {{ 'the run stops' if __mesos_slave_drain.strict_sla else 'the drain continues with a warning' }}:
+  when: __mesos_slave_policies.jobs | length > 0
+  run_once: true
