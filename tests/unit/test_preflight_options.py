@@ -101,3 +101,20 @@ def test_every_play_gets_the_same_value_of_an_option_for_the_run(read_on, host):
 
 def test_members_agree_on_a_boolean_in_any_spelling(checked):
     assert checked(set_on_agents(hosts_manage="y")).problems == []
+
+
+@pytest.mark.parametrize(
+    ("argument", "said"),
+    [
+        ('{"jobs_bind": {"old": 1.1, "version": 1.10}}', "version is 1.10, which Ansible reads as 1.1"),
+        ("{jobs_bind: {debug: yes}}", "debug is yes, which Ansible reads as true"),
+        ('{"jobs_timeout": 0300}', "jobs_timeout is 0300, which Ansible reads as 192"),
+        ("@FILE", "version is 1.10, which Ansible reads as 1.1"),
+        ('{"jobs_bind": {"version": "1.10", "share": 1.5, "debug": true}, "jobs_timeout": 300}', ""),
+    ],
+)
+def test_a_number_that_json_changed_is_refused(checked, tmp_path, argument, said):
+    file = tmp_path / "values.json"
+    file.write_text('{\n\t"jobs_bind": {"version": 1.10}\n}')
+    problems = checked(None, "-e", argument.replace("FILE", str(file))).problems
+    assert [said in line for line in problems] == [True] * bool(said), problems

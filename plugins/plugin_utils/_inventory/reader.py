@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import contextlib
 import datetime
+import json
 import re
 from collections.abc import Iterator, Mapping
 from typing import Any
@@ -77,6 +78,8 @@ def _tidy(value: Any, spec: Spec) -> Any:
     if spec.get("commas"):
         return split_list(value)
     if spec.get("text") and isinstance(value, str):  # -e jobs_bind=version=1.1
+        with contextlib.suppress(ValueError):
+            return json.loads(value, parse_float=str)
         with contextlib.suppress(TypeError):
             return check_type_dict(value) if value.strip() else {}
     if spec.get("proxies") and isinstance(value, Mapping):

@@ -15,6 +15,7 @@ from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
 import yaml
+from ansible import context
 
 try:
     from ansible._internal._datatag._tags import Origin
@@ -59,6 +60,36 @@ def _place(value: object) -> tuple[str, int, int | None] | None:
     return (str(path), line, column) if known and path and line else None
 
 
+def _list_scalars(node: yaml.Node | None, key: object = None) -> Iterator[tuple[object, str]]:
+    if isinstance(node, yaml.MappingNode):
+        for name, item in node.value:
+            yield from _list_scalars(item, name.value)
+    elif isinstance(node, yaml.SequenceNode):
+        for item in node.value:
+            yield from _list_scalars(item)
+    elif isinstance(node, yaml.ScalarNode) and not node.style:
+        yield key, node.value
+
+
+@functools.cache
+def _find_unquoted(text: str) -> list[tuple[object, str]]:
+    """Return the key and the text of each value without quotes in JSON or YAML."""
+    try:
+        return list(_list_scalars(yaml.compose(text.expandtabs(1), yaml.SafeLoader)))
+    except yaml.YAMLError:
+        return []
+
+
+def _list_sources(value: object) -> list[str]:
+    """Return the texts that a value without a line may come from: the arguments of -e, or a JSON file."""
+    origin = Origin.get_tag(value) if Origin else None
+    if path := getattr(origin, "path", None):
+        return ["".join(linecache.getlines(str(path)))] if str(path).endswith(".json") else []
+    if "'-e'" in str(getattr(origin, "description", "")):
+        return [text for text in map(str, context.CLIARGS.get("extra_vars") or ()) if text.startswith("{")]
+    return []
+
+
 def spelling(value: object, name: object = None) -> str | None:
     """Return how a number or truth value is written in the inventory, or None where that cannot be told.
 
@@ -66,11 +97,12 @@ def spelling(value: object, name: object = None) -> str | None:
     """
     if not isinstance(value, (bool, int, float)):
         return None
-    place = _place(name if isinstance(value, bool) else value)
-    if not place:
-        return None
+    tagged = name if isinstance(value, bool) else value
     plain = value if isinstance(value, bool) else int(value) if isinstance(value, int) else float(value)
-    return _spelling(*place, plain)
+    if place := _place(tagged):
+        return _spelling(*place, plain)
+    words = (word for text in _list_sources(tagged) for key, word in _find_unquoted(text) if name in (None, key))
+    return next((word for word in words if any(repr(found) == repr(plain) for found in _readings(word))), None)
 
 
 def spellings(value: object, name: object = None) -> Iterator[str | None]:

@@ -65,6 +65,7 @@ class Machine:
         ("jobs_timeout", "'30'", 30),
         ("jobs_timeout", None, 300),
         ("jobs_bind", "{version: '1.10', n: 2}", {"version": "1.10", "n": 2}),
+        ("jobs_bind", """'{"version": 1.10}'""", {"version": "1.10"}),
         ("aurora_cluster_proxy", "{https_proxy: 'proxy:3128'}", {"https_proxy": "http://proxy:3128"}),
         (
             "aurora_cluster_proxy",
