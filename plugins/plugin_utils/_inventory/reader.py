@@ -76,7 +76,7 @@ def _find_spec(name: str, known: Known) -> Spec:
 def _tidy(value: Any, spec: Spec) -> Any:
     """Return a value in the shape that its spec describes, if the user has chosen another valid spelling."""
     if spec.get("commas"):
-        return split_list(value)
+        return [] if value is False else split_list(value)  # jobs_remove: false
     if spec.get("text") and isinstance(value, str):  # -e jobs_bind=version=1.1
         with contextlib.suppress(ValueError):
             return json.loads(value, parse_float=str)

@@ -4,17 +4,10 @@
 from __future__ import annotations
 
 import errno
-import os
-import re
 import socket
-import stat
 from pathlib import Path
 
 from . import limits
-from .sandbox import Sandbox
-
-LINES, CHARACTERS = 5, 500  # of standard error
-MESSAGE = 1000  # characters of a task's message that the embedded scheduler keeps
 
 
 def taken(port: int) -> bool:
@@ -26,33 +19,6 @@ def taken(port: int) -> bool:
         except OSError as error:
             return error.errno == errno.EADDRINUSE
     return False
-
-
-def read_last_lines(path: Path, owner: int) -> list[str]:
-    """Return the end of a log. Only the task's own file counts: its user could have put a link to any file in the path."""
-    try:
-        with open(os.open(path, os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK), "rb") as stream:
-            info = os.fstat(stream.fileno())
-            if info.st_uid != owner or not stat.S_ISREG(info.st_mode):
-                return []
-            stream.seek(max(0, info.st_size - 8 * CHARACTERS))
-            text = stream.read(8 * CHARACTERS).decode(errors="replace")
-    except OSError:
-        return []
-    lines = (re.sub(r"\x1b\[[\d;]*\w|[\x00-\x1f\x7f]", " ", line).strip() for line in text.splitlines())
-    return [line for line in lines if line][-LINES:]
-
-
-def add_stderr(message: str, sandbox: Sandbox, runs: dict[str, int]) -> str:
-    """Return a failure's message with the last lines of standard error. runs has the last run of each process in question."""
-    logs = {name: sandbox.path / f".logs/{name}/{run}/stderr" for name, run in runs.items()}
-    found = [(name, lines) for name, path in logs.items() if (lines := read_last_lines(path, sandbox.user.pw_uid))][:3]
-    room = min(CHARACTERS, MESSAGE - len(message)) // max(len(found), 1)
-    for name, lines in found:
-        title, text = f". Stderr of {name}: ", " | ".join(lines)
-        if (size := room - len(title)) > 20:
-            message = message.removesuffix(".") + title + (text if len(text) <= size else f"…{text[1 - size :]}")
-    return message
 
 
 def explain(ports: dict[str, int], group: Path | None, threads: int) -> str:

@@ -61,6 +61,7 @@ class Machine:
         ("machines", "7", ["7"]),
         ("jobs_from", "['my jobs, old', new]", ["my jobs, old", "new"]),
         ("jobs_remove", "''", []),
+        ("jobs_remove", "false", []),
         ("jobs_only", None, None),
         ("jobs_timeout", "'30'", 30),
         ("jobs_timeout", None, 300),
