@@ -7,10 +7,10 @@ cd "$(dirname "$0")/.."
 
 passed=/var/cache/aurora-cluster/passed
 
-# What the tests in $1 depend on. Aurora's packages have the plugins' protocol in them, and their tests run tasks under the package `mesos`.
+# What the tests in $1 depend on. The tests of Aurora run playbooks, and tasks under the package `mesos`.
 state() {
-  local sources=(embedded plugins/module_utils/_aurora_api plugins/plugin_utils/_preflight/flags constraints.txt pyproject.toml)
-  [[ "$1" != embedded/mesos/* ]] || sources[0]=embedded/mesos
+  local sources=(embedded playbooks plugins constraints.txt pyproject.toml)
+  [[ "$1" != embedded/mesos/* ]] || sources=(embedded/mesos plugins/plugin_utils/_preflight/flags constraints.txt pyproject.toml)
   {
     find -L "${sources[@]}" -type f -not -path '*/__pycache__/*' -print0 | sort -z | xargs -0 sha256sum
     dpkg-query --show
