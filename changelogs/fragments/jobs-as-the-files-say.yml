@@ -11,5 +11,5 @@ bugfixes:
   - import_jobs - jobs from a backup of the embedded scheduler of 0.3 keep their behaviour. The message for a packed backup says to unpack it.
 minor_changes:
   - jobs - ``jobs_environment`` gives job files their environment variables.
-  - Aurora executor - the status message of a failed task names the health check and its directory, and has the last lines of standard error.
-    Everyone who can see the job's status can read these lines.
+  - Aurora executor - the status message of a failed task names the health check and its directory.
+  - jobs - the message for a failed job has the last lines of its standard error.

@@ -173,6 +173,7 @@ import zipfile
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
+from ansible_collections.aurora.cluster.plugins.module_utils._jobs.stderr import read_stderr
 
 PYTHON = "/usr/bin/python3"  # as the clients begin
 WANTED = "aurora/client/deploy/isolation.py"  # in the client's archive
@@ -265,6 +266,8 @@ def main() -> None:
     if module.params["at_once"] < 1:
         module.fail_json(msg="Nothing has been changed. at_once (jobs_at_once) must be at least 1.")
     client, step, wanted = Client(module), module.params["step"] or {}, module.params
+    if "stderr" in step:
+        module.exit_json(changed=False, lines=read_stderr(**step["stderr"]))
     if "id" not in step:
         given = {"keep": step["keep"], **{name: wanted[name] for name in ("cluster", "only", "remove", "limits")}}
         if "archive" not in step:

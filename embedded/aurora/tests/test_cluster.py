@@ -8,11 +8,12 @@ import re
 import signal
 import socket
 import subprocess
+import sys
 import time
 from pathlib import Path
 
 import pytest
-from conftest import free_port, get, until
+from conftest import REPO, free_port, get, until
 from small_image import save
 
 HELLO = "example/www-data/prod/hello"
@@ -188,6 +189,29 @@ def test_observer_shows_task_and_output_but_nothing_outside(cluster, observer):
         check=True,
     )
     assert done.stdout == f"{task}\tRUNNING\twww-data\thello:RUNNING\n"
+
+
+def test_the_playbook_jobs_shows_the_standard_error_of_a_failed_job(cluster, observer, tmp_path):
+    command = r"seq 20 >&2; printf 'no \033[2Jsuch port' >&2; exit 3"
+    (tmp_path / "loud.aurora").write_text(f"{JOBS}\njobs = [job('loud', {command!r})]\n")
+    host = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable, "ansible_become": False}
+    host |= {"mesos_slave_hostname": "127.0.0.3", "mesos_slave_observer_port": int(observer.rpartition(":")[2])}
+    groups = {name: {"hosts": {"here": host}} for name in ("devtools", "mesos_slave")}
+    (tmp_path / "inventory.json").write_text(json.dumps({"aurora_cluster": {"children": groups}}))
+    environment = {**cluster.environment, "PATH": f"{cluster.root}/usr/bin:{os.environ['PATH']}"}
+    given = ["-i", tmp_path / "inventory.json", "-e", f"jobs_from={tmp_path}/loud.aurora jobs_user=root"]
+    done = subprocess.run(
+        ["ansible-playbook", "playbooks/jobs.yml", *given],
+        cwd=REPO,
+        env=environment,
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    said = " ".join((done.stdout + done.stderr).split())
+    assert done.returncode == 2, said
+    assert "Failed processes: loud Standard error of loud: 12 13 14 15 16 17 18 19 20 no such port" in said, said
+    assert "such port" not in str(cluster.tasks("example/www-data/prod/loud", "inactive")[0]["taskEvents"])
 
 
 def test_ports_users_ends_and_failures(cluster, leader, jobs):

@@ -35,12 +35,14 @@ def turn_of(step: Plain, at: Plain) -> int:
     return GROW if step.get("grows") else ORDER[step["state"]]
 
 
-def describe_failure(tasks: list[Plain], since: int = 0) -> str:
-    """Return the state and the message of the latest failed task. The scheduler has usually replaced it already."""
+def find_failure(tasks: list[Plain], since: int) -> Plain | None:
+    """Return the latest failed task. The scheduler has usually replaced it already."""
     failed = [task for task in tasks if task["status"] in ("FAILED", "LOST")]
     task = max(failed, key=lambda task: last_event(task).get("timestamp", 0), default=None)
-    if not task or last_event(task).get("timestamp", 0) < since:
-        return ""
+    return task if task and last_event(task).get("timestamp", 0) >= since else None
+
+
+def describe_failure(task: Plain) -> str:
     host, why = task["assignedTask"].get("slaveHost"), last_event(task).get("message") or "no reason given"
     return f"instance {instance_of(task)} {task['status']}{f' on {host}' if host else ''}: {why}"
 
@@ -169,8 +171,12 @@ class Carrier:
                 mine = {i: task for i, task in mine.items() if i < count}
                 (self.watch_update if name in updates else self.watch_new)(name, mine)
             self.expire(name, mine)
-            if (at := self.progress[name])["status"] == FAILED and step["state"] != "remove":
-                at["said"] = join_reasons(at["said"], describe_failure(tasks, at.get("began", 0)))
+            at = self.progress[name]
+            failed = at["status"] == FAILED and step["state"] != "remove"
+            if failed and (failure := find_failure(tasks, at.get("began", 0))):
+                at["said"] = join_reasons(at["said"], describe_failure(failure))
+                if host := failure["assignedTask"].get("slaveHost"):
+                    at["task"] = {"host": host, "id": failure["assignedTask"]["taskId"]}
 
     def watch_new(self, name: str, tasks: dict[int, Plain]) -> None:
         """A new job is done when all its tasks have run for a moment, or have finished."""
@@ -287,7 +293,9 @@ def main() -> None:
         away = str(error)
     finally:
         write(beside, carrier.progress)
-    shown = {name: {"status": at["status"], "said": at["said"]} for name, at in carrier.progress.items()}
+    shown = {
+        name: {key: at[key] for key in ("status", "said", "task") if key in at} for name, at in carrier.progress.items()
+    }
     json.dump({"more": more, "away": away, "steps": shown}, sys.stdout)
 
 
