@@ -93,11 +93,11 @@
       run_once: true
       when: groups['aurora_scheduler'] | default([]) | length > 0 and groups['mesos_master'] | default([]) | length > 0
 
-- name: Update the machines outside the ensembles (canary first, then in batches)
-  hosts: "{{ hostvars | default({}) | aurora.cluster._machine_turns('agents') }}"
+# No other machine is changed before the interrupted machines are healthy.
+- name: Finish the interrupted updates outside the ensembles
+  hosts: "{{ hostvars | default({}) | aurora.cluster._machine_turns('resumed agents') }}"
   gather_facts: false
   strategy: ansible.builtin.linear
-  serial: "{{ hostvars | default({}) | aurora.cluster.setting(groups, 'mesos_slave_serial') }}"
   any_errors_fatal: true
   become: true
   vars: *proxy
@@ -120,6 +120,26 @@
 
     - name: Update the machine and report any failure
       ansible.builtin.include_tasks: tasks/update.yml
+
+- name: Finish the interrupted updates of ensemble members, one at a time
+  hosts: "{{ hostvars | default({}) | aurora.cluster._machine_turns('resumed members') }}"
+  gather_facts: false
+  strategy: ansible.builtin.linear
+  serial: 1
+  any_errors_fatal: true
+  become: true
+  vars: *proxy
+  tasks: *turn
+
+- name: Update the machines outside the ensembles (canary first, then in batches)
+  hosts: "{{ hostvars | default({}) | aurora.cluster._machine_turns('agents') }}"
+  gather_facts: false
+  strategy: ansible.builtin.linear
+  serial: "{{ hostvars | default({}) | aurora.cluster.setting(groups, 'mesos_slave_serial') }}"
+  any_errors_fatal: true
+  become: true
+  vars: *proxy
+  tasks: *turn
 
 - name: Update the machines that host ensemble members, one at a time
   hosts: "{{ hostvars | default({}) | aurora.cluster._machine_turns('members') }}"

@@ -4,6 +4,9 @@
   vars:
     __rows: "{{ __aurora_cluster_updates.rows }}"
     __row: "{{ __rows[inventory_hostname] }}"
+    __steps: "{{ ansible_play_batch | map('extract', hostvars, '__aurora_cluster_next_step') }}"
+    # Tasks that did not run before the update. After an interrupted run, other tasks may wait because of its drain.
+    __ignored: "{{ __aurora_cluster_tasks.waiting | default([]) if __row.waiting is none else __row.waiting }}"
     __asked: &asked
       only_security: "{{ __row.wish.only_security }}"
       versions: "{{ __row.wish.versions }}"
@@ -35,15 +38,10 @@
       async: 7200 # a broken connection does not interrupt it
       poll: 2
 
-    # The agents of a batch together, so that none of their tasks moves to one that is drained next.
     - name: Drain the agents on machines that will be rebooted
-      ansible.builtin.include_role:
-        name: aurora.cluster.mesos_slave
-        tasks_from: drain
+      ansible.builtin.include_tasks: update_drain.yml
       vars:
-        mesos_slave_drain_agents: "{{ __leaving | aurora.cluster.agent_names(hostvars) }}"
-        mesos_slave_drain_overload: &overload "{{ __leaving | map('extract', __rows, 'overload') is all }}"
-        __leaving: "{{ ansible_play_batch | map('extract', __rows) | selectattr('drain') | selectattr('reboot') | map(attribute='host') }}"
+        __leaving: "{{ ansible_play_batch | map('extract', __rows) | selectattr('drain_first') | map(attribute='host') }}"
       when: __leaving | length > 0
 
     - name: "Install the updates on {{ inventory_hostname }}"
@@ -65,17 +63,12 @@
         __aurora_cluster_next_step: "{{ __row | aurora.cluster._machine_step(__aurora_cluster_waiting) }}"
 
     - name: Drain the agents whose machines now need a reboot
-      ansible.builtin.include_role:
-        name: aurora.cluster.mesos_slave
-        tasks_from: drain
+      ansible.builtin.include_tasks: update_drain.yml
       vars:
-        mesos_slave_drain_agents: "{{ __leaving | aurora.cluster.agent_names(hostvars) }}"
-        mesos_slave_drain_overload: *overload
-        __leaving: "{{ ansible_play_batch | map('extract', __rows) | selectattr('drain') | rejectattr('reboot') | map(attribute='host')
-          | map('extract', hostvars) | selectattr('__aurora_cluster_next_step.reboot') | map(attribute='inventory_hostname') }}"
+        __leaving: "{{ __steps | selectattr('drain') | map(attribute='host') }}"
       when: __leaving | length > 0
 
-    - name: Reboot the machine and check its daemons
+    - name: Reboot the machine
       when: __aurora_cluster_next_step.reboot
       block:
         - name: "Reboot {{ inventory_hostname }}"
@@ -87,24 +80,21 @@
             state: held
           when: __aurora_cluster_lock is defined
 
-        - name: Start the component if it is not running
-          ansible.builtin.include_role:
-            name: aurora.cluster.{{ __component }}
-            tasks_from: "{{ __entry }}"
-            rolespec_validate: false # preflight has
-          loop: "{{ 'daemons' | aurora.cluster._components | select('in', group_names) | product(['service', 'health']) }}"
-          loop_control: {loop_var: __turn}
-          vars:
-            __component: "{{ __turn.0 }}"
-            __entry: "{{ __turn.1 }}"
-
-    - name: Restart the components affected by the updates
+    - name: Start, restart and check the components
       ansible.builtin.include_role:
         name: aurora.cluster.{{ __component }}
-        tasks_from: restart
-        rolespec_validate: false
-      loop: "{{ __aurora_cluster_next_step.restart }}"
-      loop_control: {loop_var: __component}
+        tasks_from: "{{ __entry }}"
+        rolespec_validate: false # preflight has
+      loop: "{{ __aurora_cluster_next_step.entries }}"
+      loop_control: {loop_var: __turn}
+      vars:
+        __component: "{{ __turn.0 }}"
+        __entry: "{{ __turn.1 }}"
+
+    - name: Check all units of the cluster on the machine
+      aurora.cluster.component_units:
+        components: "{{ __row.daemons }}"
+        timeout: 120
 
     - name: Return the agents to service
       ansible.builtin.include_role:
@@ -112,14 +102,14 @@
         tasks_from: undrain
       vars:
         mesos_slave_drain_agents: "{{ __back | aurora.cluster.agent_names(hostvars) }}"
-        __back: "{{ ansible_play_batch | map('extract', __rows) | selectattr('drain') | map(attribute='host') }}"
+        __back: "{{ __steps | selectattr('undrain') | map(attribute='host') }}"
       when: __back | length > 0
 
     - name: Wait until all tasks are running again
       aurora.cluster.aurora_reconciliation:
         schedulers: "{{ groups['aurora_scheduler'] | aurora.cluster.members(hostvars, 'aurora_scheduler') }}"
         masters: "{{ groups['mesos_master'] | aurora.cluster.members(hostvars, 'mesos_master') }}"
-        ignored: "{{ __aurora_cluster_tasks.waiting }}"
+        ignored: "{{ __ignored }}"
       register: __tasks
       failed_when: __tasks.failed | default(false) or __tasks.waiting | length > 0
       run_once: true

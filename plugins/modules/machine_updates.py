@@ -18,10 +18,11 @@ options:
     description:
       - V(listed) only reads the package lists.
       - V(begun) downloads the updates and records on the machine that its update has begun. It installs nothing.
-      - V(installed) installs them, after completing any interrupted installation. Locally modified configuration files are kept.
+      - V(draining) adds to that record that the agent is drained for the update, and O(waiting).
+      - V(installed) installs the updates, after completing any interrupted installation. Locally modified configuration files are kept.
       - V(finished) removes that record.
     type: str
-    choices: [listed, begun, installed, finished]
+    choices: [listed, begun, draining, installed, finished]
     default: listed
   refresh:
     description: Whether to update the package lists first, also in check mode.
@@ -46,6 +47,11 @@ options:
       - The module fails if packages would be kept back, if the machine reports another release afterwards, or if a reboot would rename a network interface.
     type: str
     default: ""
+  waiting:
+    description: The tasks that did not run before the drain. A resumed update waits for all other tasks.
+    type: list
+    elements: str
+    version_added: 1.0.0
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes
 attributes:
@@ -150,7 +156,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports impo
 from ansible_collections.aurora.cluster.plugins.module_utils._look.look import our_units, packages
 from ansible_collections.aurora.cluster.plugins.module_utils._look.unit import Run
 from ansible_collections.aurora.cluster.plugins.module_utils._updates import reasons, release, room, simulation, steps
-from ansible_collections.aurora.cluster.plugins.module_utils._updates.note import read_note
+from ansible_collections.aurora.cluster.plugins.module_utils._updates.note import read_note, write_note
 from ansible_collections.aurora.cluster.plugins.module_utils._updates.upgrade import Upgrade
 
 
@@ -214,12 +220,17 @@ def listed(module: AnsibleModule, upgrade: Upgrade, codename: str) -> dict:
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
-            "state": {"type": "str", "choices": ["listed", "begun", "installed", "finished"], "default": "listed"},
+            "state": {
+                "type": "str",
+                "choices": ["listed", "begun", "draining", "installed", "finished"],
+                "default": "listed",
+            },
             "refresh": {"type": "bool", "default": False},
             "only_security": {"type": "bool", "default": False},
             "versions": {"type": "dict", "default": {}},
             "packages": {"type": "list", "elements": "str"},
             "release": {"type": "str", "default": ""},
+            "waiting": {"type": "list", "elements": "str"},
         },
         supports_check_mode=True,
     )
@@ -240,6 +251,8 @@ def main() -> None:
             module.exit_json(changed=True)
         if wanted["state"] == "begun":
             steps.begin(upgrade, codename)
+        elif wanted["state"] == "draining":
+            write_note(drained=True, waiting=wanted["waiting"])
         elif wanted["state"] == "installed":
             steps.install(upgrade, codename)
         else:

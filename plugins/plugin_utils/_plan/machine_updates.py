@@ -62,8 +62,11 @@ def machine_plan(
         host: sum(host in (groups.get(component) or []) and leads(hostvars[host], component) for component in ENSEMBLES)
         for host in hosts
     }
-    names = {agent["name"] for agent in state["agents"] if agent["drained"]}
-    drained = [host for host in hosts if agent_names([host], hostvars)[0] in names]
+    registered = {agent["name"]: agent["drained"] for agent in state["agents"]}
+    # After an interrupted run, a missing agent may have been drained by an operator. Only the note says that the playbook drained it.
+    drained = [
+        host for host in hosts if registered.get(agent_names([host], hostvars)[0], bool(hostvars[host][SEEN]["begun"]))
+    ]
     # dataclasses cannot copy Ansible's own dictionaries.
     options = {host: machines.Wish(**{**wish, "versions": {**wish["versions"]}}) for host, wish in wishes.items()}
     looks = {host: hostvars[host][SEEN] for host in hosts}

@@ -12,12 +12,13 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from typing import Any
 
-from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES, UNIT_OF
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, DAEMONS, ENSEMBLES, UNIT_OF
 from ansible_collections.aurora.cluster.plugins.plugin_utils._endpoints import quorum
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import aligned, join_names
 
 NEEDED, ALWAYS, NEVER = "needed", "always", "never"
 TURN_AGENTS, TURN_MEMBERS = "agents", "members"  # in batches, and one at a time
+RESUMED = "resumed "  # before the turn of a machine whose update was interrupted
 NAMED = 3  # how many packages are listed by name
 
 
@@ -49,6 +50,8 @@ class Row:
     needs: the ensembles in which a majority of the other members must be healthy right before its update. release: the release that it is upgraded to.
     prepare: whether it first gets the updates of its present release. packages: its updates, or None if apt cannot list them yet.
     overload: whether a drain may leave tasks pending.
+    drain_first: whether the drain comes before the installation. resumed: whether an earlier run was interrupted on it.
+    waiting: the tasks that did not run before that run's drain, if it noted them. daemons: its components that are checked after its update.
     """
 
     host: str
@@ -64,6 +67,10 @@ class Row:
     prepare: bool = False
     packages: list[str] | None = None
     overload: bool = False
+    drain_first: bool = False
+    resumed: bool = False
+    waiting: list[str] | None = None
+    daemons: list[str] = field(default_factory=list)
 
 
 def _count(number: int, what: str) -> str:
@@ -136,10 +143,27 @@ def keeps_majority(group: list[str]) -> bool:
 
 
 def next_step(row: Mapping[str, Any], seen: Mapping[str, Any]) -> dict[str, Any]:
-    """Return whether a machine reboots, and otherwise the components to restart. seen: its state after the updates were installed."""
+    """Return the rest of a machine's turn. seen: its state after the updates were installed.
+
+    drain: whether its agent is drained now. undrain: whether this playbook has to return its agent to service.
+    entries: the components, each with an entry point of its role. Each component ends with its health check.
+    """
     reboots = row["reboot"] or (not row["here"] and row["wish"]["reboot"] == NEEDED and bool(seen["reboot"]))
     outdated = {UNIT_OF.get(unit) for unit in seen["daemons"]}
-    return {"reboot": reboots, "restart": [name for name in COMPONENTS if name in outdated and not reboots]}
+    restart = [name for name in COMPONENTS if name in outdated and not reboots]
+    checks = ["service", "health"] if reboots or row["resumed"] else ["health"]
+    drain = row["drain"] and reboots and not row["drain_first"]
+    return {
+        "host": row["host"],
+        "reboot": reboots,
+        "drain": drain,
+        "undrain": row["drain"] and (drain or bool(seen["begun"].get("drained"))),
+        "entries": [
+            [name, entry]
+            for name in COMPONENTS
+            for entry in (["restart"] if name in restart else checks if name in row["daemons"] else [])
+        ],
+    }
 
 
 def outages(hosts: Iterable[str], groups: Mapping[str, list[str]]) -> list[str]:
@@ -236,19 +260,25 @@ def plan(
     members = {host for component in ENSEMBLES for host in groups.get(component) or []}
     agents = groups.get("mesos_slave") or []
     rows = [row(host, seen, wishes[host], controller) for host, seen in looks.items()]
+    in_group = {name: {*(groups.get(name) or [])} for name in DAEMONS}
     for each in rows:
+        begun = looks[each.host]["begun"]
         if each.does:
-            each.turn = TURN_MEMBERS if each.host in members else TURN_AGENTS
+            each.turn = (RESUMED if begun else "") + (TURN_MEMBERS if each.host in members else TURN_AGENTS)
+        each.resumed, each.waiting = bool(begun), [*begun["waiting"]] if begun.get("waiting") is not None else None
+        each.daemons = [name for name in DAEMONS if each.host in in_group[name]]
         each.needs = [
             name for name in ENSEMBLES if each.host in (groups.get(name) or []) and keeps_majority(groups[name])
         ]
         # The tasks of a single agent wait until it is back, which update_machines_outage accepts.
         each.overload = each.wish.overload or len(agents) == 1
-        each.drain = each.host in agents and (each.host not in drained or bool(looks[each.host]["begun"]))
+        each.drain = each.host in agents and (each.host not in drained or bool(begun.get("drained")))
+        each.drain_first = each.drain and bool(each.reboot or each.release)
     # The canary is an agent. The controller comes after the machines that this run reboots.
     rows.sort(
         key=lambda each: (
             not each.turn,
+            not each.resumed,
             each.host in members,
             each.here,
             leaders.get(each.host, 0),
@@ -260,6 +290,6 @@ def plan(
         "rows": {each.host: asdict(each) for each in rows},
         "table": [*table(rows), *notes(looks, rows, controller)],
         "refusals": refusals(looks, busy, groups),
-        "drains": [each.host for each in busy if each.drain and (each.reboot or each.release or may_reboot(each))],
+        "drains": [each.host for each in busy if each.drain_first or (each.drain and may_reboot(each))],
         "to_do": bool(busy),
     }

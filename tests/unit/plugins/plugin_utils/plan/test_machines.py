@@ -73,11 +73,29 @@ def test_what_a_machine_needs(look, wish, does, reboot):
     assert (row["does"], row["reboot"], bool(row["turn"])) == (does, reboot, bool(does))
 
 
-def test_an_agent_that_a_person_has_drained_stays_so():
-    looks = {"agent1": seen(updates=[KERNEL]), "agent2": seen(updates=[KERNEL], begun={"release": "", "installed": ""})}
-    rows = plan(looks, drained=["agent1", "agent2"])["rows"]
-    assert not rows["agent1"]["drain"]
-    assert rows["agent2"]["drain"]  # an interrupted run has drained it
+@pytest.mark.parametrize(("begun", "returns"), [({}, False), ({"drained": False}, False), ({"drained": True}, True)])
+def test_only_an_agent_that_the_playbook_drained_is_returned(begun, returns):
+    row = plan({"agent1": seen(updates=[KERNEL], begun=begun)}, drained=["agent1"])["rows"]["agent1"]
+    assert (row["drain_first"], machines.next_step(row, seen(begun=begun))["undrain"]) == (returns, returns)
+
+
+def test_a_resumed_machine_comes_first_and_gets_every_check():
+    looks = {"agent1": seen(updates=[UPDATE]), "core1": seen(begun={"drained": True, "waiting": ["a task"]})}
+    first, second = plan(looks)["rows"].values()
+    assert (first["host"], first["turn"], first["waiting"], second["waiting"]) == (
+        "core1",
+        "resumed members",
+        ["a task"],
+        None,
+    )
+    assert machines.next_step(first, looks["core1"])["entries"] == [
+        [name, entry] for name in first["needs"] for entry in ("service", "health")
+    ]
+    assert machines.next_step(second, seen())["entries"] == [["mesos_slave", "health"]]
+
+
+def test_an_upgrade_is_drained_without_a_reboot_too():
+    assert plan({"agent1": seen()}, release="trixie", reboot="never")["drains"] == ["agent1"]
 
 
 def test_an_outage_has_to_be_accepted():
@@ -131,8 +149,17 @@ def step(before, after, **wish):
 def test_the_step_after_the_updates():
     before = seen(updates=[UPDATE])
     outdated = {"daemons": {"thermos.service": ["/usr/bin/python3.11"], "zookeeper.service": ["/usr/lib/jvm"]}}
-    assert step(before, seen(**outdated)).items() >= {"reboot": False, "restart": ["zookeeper", "mesos_slave"]}.items()
-    assert step(before, seen(**outdated, reboot=["a kernel"])).items() >= {"reboot": True, "restart": []}.items()
+    restarts = [["zookeeper", "restart"], ["mesos_slave", "restart"]]
+    assert step(before, seen(**outdated)) == {
+        "host": "agent1",
+        "reboot": False,
+        "drain": False,
+        "undrain": False,
+        "entries": restarts,
+    }
+    starts = [["mesos_slave", "service"], ["mesos_slave", "health"]]
+    rebooted = step(before, seen(**outdated, reboot=["a kernel"]))
+    assert rebooted == {"host": "agent1", "reboot": True, "drain": True, "undrain": True, "entries": starts}
     assert step(seen(computer="here"), seen(reboot=["a kernel"]), reboot="always")["reboot"] is False
     assert step(before, seen(reboot=["a kernel"]), reboot="never")["reboot"] is False
     assert step(seen(updates=[KERNEL]), seen())["reboot"] is True  # as the plan showed
