@@ -50,6 +50,12 @@
     - name: Query the running cluster
       aurora.cluster.cluster_state:
         members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
+      vars: &asker
+        # A machine whose update was interrupted may have lost the names of the others.
+        __resumed: "{{ __aurora_cluster_chosen | map('extract', hostvars) | selectattr('__aurora_cluster_waiting.begun')
+          | map(attribute='inventory_hostname') }}"
+        __asker: "{{ ansible_play_hosts | reject('in', __resumed) | first | default(inventory_hostname) }}"
+      delegate_to: "{{ __asker }}"
       register: __aurora_cluster_state
       run_once: true
 
@@ -85,10 +91,12 @@
       ansible.builtin.include_tasks: tasks/lock.yml
 
     - name: Record which tasks are not running
-      aurora.cluster.aurora_reconciliation: &tasks
+      aurora.cluster.aurora_reconciliation:
         schedulers: "{{ groups['aurora_scheduler'] | aurora.cluster.members(hostvars, 'aurora_scheduler') }}"
         masters: "{{ groups['mesos_master'] | aurora.cluster.members(hostvars, 'mesos_master') }}"
         timeout: 0
+      vars: *asker
+      delegate_to: "{{ __asker }}"
       register: __aurora_cluster_tasks
       run_once: true
       when: groups['aurora_scheduler'] | default([]) | length > 0 and groups['mesos_master'] | default([]) | length > 0

@@ -13,6 +13,12 @@
       release: "{{ __row.release }}"
       packages: "{{ omit if __row.packages is none else __row.packages }}"
   block:
+    - name: Write the cluster's names, which a reboot may have removed
+      ansible.builtin.include_role: &names
+        name: aurora.cluster.hosts
+        rolespec_validate: false
+      when: __row.names and __row.resumed
+
     - name: Check that the other members can maintain quorum
       ansible.builtin.include_role:
         name: aurora.cluster._common
@@ -73,12 +79,19 @@
       block:
         - name: "Reboot {{ inventory_hostname }}"
           ansible.builtin.reboot:
+            reboot_command: systemctl reboot # molly-guard replaces shutdown, and waits for an answer
+            # The action takes any other output of a login shell for a new boot. This test fails until the boot id has changed.
+            test_command: "! grep --quiet {{ __aurora_cluster_waiting.computer[:36] | quote }} /proc/sys/kernel/random/boot_id"
             reboot_timeout: "{{ __row.wish.reboot_timeout }}"
 
         - name: Reacquire the cluster lock
           aurora.cluster.cluster_lock:
             state: held
           when: __aurora_cluster_lock is defined
+
+        - name: Write the cluster's names into the hosts file again
+          ansible.builtin.include_role: *names
+          when: __row.names
 
     - name: Start, restart and check the components
       ansible.builtin.include_role:

@@ -115,6 +115,11 @@ container:
   returned: when O(state=listed)
   type: str
   sample: systemd-nspawn
+hosts_rewritten:
+  description: Whether another program, such as cloud-init, may rewrite C(/etc/hosts) at a reboot.
+  returned: when O(state=listed)
+  type: bool
+  version_added: 1.0.0
 codename:
   description: The codename of its Debian release.
   returned: when O(state=listed)
@@ -153,11 +158,15 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._apt.calls import Failed
 from ansible_collections.aurora.cluster.plugins.module_utils._computer import computer
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
+from ansible_collections.aurora.cluster.plugins.module_utils._hosts import rewriters
+from ansible_collections.aurora.cluster.plugins.module_utils._listening import read
 from ansible_collections.aurora.cluster.plugins.module_utils._look.look import our_units, packages
 from ansible_collections.aurora.cluster.plugins.module_utils._look.unit import Run
 from ansible_collections.aurora.cluster.plugins.module_utils._updates import reasons, release, room, simulation, steps
 from ansible_collections.aurora.cluster.plugins.module_utils._updates.note import read_note, write_note
 from ansible_collections.aurora.cluster.plugins.module_utils._updates.upgrade import Upgrade
+
+HOSTS = "/etc/hosts"
 
 
 def outdated(run: Run) -> dict[str, list[str]]:
@@ -207,6 +216,7 @@ def listed(module: AnsibleModule, upgrade: Upgrade, codename: str) -> dict:
         "reboot": reboot_reasons(module.run_command, container),
         "daemons": outdated(module.run_command),
         "container": container,
+        "hosts_rewritten": any(rewriters.warnings(read(HOSTS).encode(), HOSTS, HOSTS, "release")),
         "codename": release.read_codename(),
         "releases_ahead": ahead,
         "obstacles": release.find_obstacles(codename, ahead),

@@ -20,6 +20,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import l
 
 SEEN = "__aurora_cluster_waiting"
 PLAN = "__aurora_cluster_updates"
+LATE = timedelta(hours=6)  # a time that passed this recently means a late start, not tomorrow
 
 
 def package_versions(facts: Mapping[str, Any]) -> dict[str, str]:
@@ -44,6 +45,7 @@ def read_wish(given: Mapping[str, Any], now: str) -> machines.Wish:
         reboot_timeout=read(given, "update_machines_reboot_timeout"),
         deadline=deadline(read(given, "update_machines_until") or "", now),
         pause=read(given, "aurora_cluster_pause_between_members") or 0,
+        names=read(given, "hosts_manage"),
         overload=read(given, "mesos_slave_drain_overload"),
     )
 
@@ -90,4 +92,10 @@ def deadline(until: str, now: str) -> str:
         )
     begin = datetime.fromisoformat(now)
     end = begin.replace(hour=int(found[1]), minute=int(found[2]), second=0, microsecond=0)
-    return (end if end > begin else end + timedelta(days=1)).isoformat()
+    end = end if end > begin else end + timedelta(days=1)
+    if (passed := begin - (end - timedelta(days=1))) < LATE:
+        raise AnsibleError(
+            f"Nothing has been changed. update_machines_until ({until}) passed {passed // timedelta(minutes=1)} min ago. "
+            "Set a later time, or do not set the variable."
+        )
+    return end.isoformat()

@@ -28,6 +28,7 @@ class Wish:
 
     reboot: NEEDED, ALWAYS or NEVER. release: the codename of the next Debian. versions: package -> the versions that the inventory allows.
     deadline: the time after which its update does not start, or "". overload: whether its agent is drained even if tasks would stay pending.
+    names: whether the collection manages its hosts file.
     """
 
     reboot: str = NEEDED
@@ -38,6 +39,7 @@ class Wish:
     reboot_timeout: int = 600
     deadline: str = ""
     pause: int = 0
+    names: bool = True
     overload: bool = False
 
 
@@ -52,6 +54,7 @@ class Row:
     overload: whether a drain may leave tasks pending.
     drain_first: whether the drain comes before the installation. resumed: whether an earlier run was interrupted on it.
     waiting: the tasks that did not run before that run's drain, if it noted them. daemons: its components that are checked after its update.
+    names: whether a reboot removes the cluster's names from its hosts file, so that they are written again.
     """
 
     host: str
@@ -69,6 +72,7 @@ class Row:
     overload: bool = False
     drain_first: bool = False
     resumed: bool = False
+    names: bool = False
     waiting: list[str] | None = None
     daemons: list[str] = field(default_factory=list)
 
@@ -151,7 +155,9 @@ def next_step(row: Mapping[str, Any], seen: Mapping[str, Any]) -> dict[str, Any]
     reboots = row["reboot"] or (not row["here"] and row["wish"]["reboot"] == NEEDED and bool(seen["reboot"]))
     outdated = {UNIT_OF.get(unit) for unit in seen["daemons"]}
     restart = [name for name in COMPONENTS if name in outdated and not reboots]
-    checks = ["service", "health"] if reboots or row["resumed"] else ["health"]
+    # A daemon that started without the names may listen on the wrong address.
+    starts = ["restart"] if row["names"] else ["service", "health"]
+    checks = starts if reboots or row["resumed"] else ["health"]
     drain = row["drain"] and reboots and not row["drain_first"]
     return {
         "host": row["host"],
@@ -205,6 +211,15 @@ def notes(looks: Mapping[str, Mapping[str, Any]], rows: list[Row], controller: s
     found = []
     if unsure := [row.host for row in rows if may_reboot(row)]:
         found.append(f"Rebooted only if the installed updates require it: {join_names(unsure)}.")
+    if nameless := [row.host for row in rows if row.names and (row.reboot or row.resumed or may_reboot(row))]:
+        found.append(
+            f"Another program, such as cloud-init, rewrites /etc/hosts on {join_names(nameless)}. After a reboot, this playbook writes the names "
+            "again and restarts the daemons. aurora.cluster.hosts explains how to turn the rewriting off."
+        )
+    deadlines = sorted({row.wish.deadline for row in rows if row.turn and row.wish.deadline})
+    for deadline in deadlines:
+        hosts = join_names([row.host for row in rows if row.turn and row.wish.deadline == deadline])
+        found.append(f"No update starts on {hosts} after {deadline[:16].replace('T', ' ')}.")
     if containers := [row.host for row in rows if row.turn and looks[row.host]["container"]]:
         found.append(
             f"Containers: {join_names(containers)}. Containers share the host's kernel and a reboot restarts only the container, so update the host as well."
@@ -266,6 +281,7 @@ def plan(
         if each.does:
             each.turn = (RESUMED if begun else "") + (TURN_MEMBERS if each.host in members else TURN_AGENTS)
         each.resumed, each.waiting = bool(begun), [*begun["waiting"]] if begun.get("waiting") is not None else None
+        each.names = each.wish.names and looks[each.host]["hosts_rewritten"]
         each.daemons = [name for name in DAEMONS if each.host in in_group[name]]
         each.needs = [
             name for name in ENSEMBLES if each.host in (groups.get(name) or []) and keeps_majority(groups[name])

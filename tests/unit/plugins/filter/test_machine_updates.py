@@ -54,6 +54,12 @@ def test_a_time_of_day_is_the_next_one():
     assert deadline("", "2026-12-23T23:10:00") == ""
 
 
+@pytest.mark.parametrize(("until", "now"), [("05:00", "2026-12-23T05:02:10"), ("23:59", "2026-12-24T00:01:00")])
+def test_a_late_start_is_refused(until, now):
+    with pytest.raises(AnsibleError, match="passed 2 min ago"):
+        deadline(until, now)
+
+
 @pytest.mark.parametrize("text", ["300", "25:00", "5 o'clock"])
 def test_another_time_is_refused(text):
     with pytest.raises(AnsibleError, match="update_machines_until"):

@@ -23,7 +23,8 @@ def seen(**more):
     """A machine without anything to do."""
     return {
         "updates": [], "held": [], "interrupted": False, "lacking": [], "reboot": [], "daemons": {}, "container": "", "codename": "bookworm", "begun": {},
-        "computer": "another", "missed_fixes": {}, "releases_ahead": 0, "obstacles": [], "cautions": [], **more,
+        "computer": "another", "missed_fixes": {}, "hosts_rewritten": False,
+        "releases_ahead": 0, "obstacles": [], "cautions": [], **more,
     }  # fmt: skip
 
 
@@ -136,6 +137,18 @@ def test_an_interrupted_upgrade_is_checked_and_rebooted_once(installed, does):
 def test_obstacles_are_refusals_and_cautions_are_shown():
     found = plan({"agent1": seen(obstacles=["No source."], cautions=["Move it."])}, release="trixie")
     assert (found["refusals"], found["table"][-1]) == (["agent1: No source."], "agent1: Move it.")
+
+
+def test_daemons_restart_after_the_names_are_written_again():
+    look = seen(hosts_rewritten=True)
+    assert "rewrites /etc/hosts on agent1" in plan({"agent1": look}, reboot="always")["table"][-1]
+    assert step(look, look, reboot="always")["entries"] == [["mesos_slave", "restart"]]
+    assert not plan({"agent1": look}, reboot="always", names=False)["rows"]["agent1"]["names"]
+
+
+def test_the_plan_shows_the_day_of_the_deadline():
+    found = plan({"agent1": seen()}, reboot="always", deadline="2026-12-24T05:00:00")
+    assert found["table"][-1] == "No update starts on agent1 after 2026-12-24 05:00."
 
 
 def test_a_machine_without_room_is_refused():
