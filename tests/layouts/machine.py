@@ -291,7 +291,7 @@ def aurora_job(arguments: dict) -> dict:
     }
 
 
-ANSWERS = {"apt": apt, "aurora_job": aurora_job}
+ANSWERS = {"aurora_job": aurora_job}
 
 # ----------------------------------------------------------------------------------------------------------------------------------------------------
 
