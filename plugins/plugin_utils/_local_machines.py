@@ -63,14 +63,16 @@ def local_apt_sources(targets: list[str], release: str) -> list[dict[str, object
                 components.append(component)
     if not any(suite == release for _uri, suite in found):
         raise AnsibleError(
-            "No Debian package repository found in this computer's apt sources. Add one to /etc/apt/sources.list.d and run apt-get update."
+            "No Debian package repository found for the machines. Set instances_local_mirror to the address of a Debian mirror, "
+            "or run tools/container.sh up in a checkout of the collection."
         )
     sources = []
     for (uri, suite), components in found.items():
         parts = urlsplit(uri)
         if parts.scheme not in ("http", "https"):
             raise AnsibleError(
-                f"This computer's apt sources include {uri}, but the package cache supports only HTTP and HTTPS."
+                f"This computer's apt sources include {uri}, but the package cache supports only HTTP and HTTPS. "
+                "Set instances_local_mirror to the address of a Debian mirror."
             )
         plain = parts._replace(scheme="http").geturl()
         sources.append({"uri": plain, "upstream": uri, "suite": suite, "components": components})

@@ -6,6 +6,8 @@ instances_local_directory: /var/lib/aurora-cluster/{{ instances_local_cluster }}
 
 # What the machines run: bookworm (Debian 12) or trixie (Debian 13). The inventory may give a host its own.
 instances_local_release: bookworm
+# The address of Debian's archive. Empty for the archives in this computer's apt sources, or else apt's default mirror.
+instances_local_mirror: ""
 # Further Debian packages that new machines have from the start.
 instances_local_packages: []
 # Which versions of cgroups the machines have: host for those of this computer, or v2 for version 2 alone. Empty for v2 where Mesos is clusterd,

@@ -1,20 +1,40 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Docker and ufw make iptables drop what no rule allows. Usage: allow.sh add|remove BRIDGE CACHE_ADDRESS CACHE_PORT. Prints what it changed.
-set -eu
-action=$1
-command -v iptables >/dev/null || exit 0
+# Allows the traffic of a set of machines in the iptables chains that drop by default, as with Docker and ufw. Prints each change.
+# Usage: allow.sh [--dry-run] add BRIDGE CACHE_ADDRESS CACHE_PORT
+#        allow.sh [--dry-run] remove BRIDGE
+set -euf
+PATH=$PATH:/usr/sbin:/sbin
+dry_run=
+if [ "$1" = --dry-run ]; then dry_run=yes && shift; fi
+action=$1 bridge=$2
+# The comment marks our rules. Other rules for the same bridge are the user's.
+mark="-m comment --comment aurora-cluster-$bridge -j ACCEPT"
 
-rule() {
-  if iptables --wait --check "$@" --jump ACCEPT 2>/dev/null; then
-    [ "$action" = remove ] || return 0
-    iptables --wait --delete "$@" --jump ACCEPT
-  else
-    [ "$action" = add ] && iptables --wait --list-rules "$1" 2>/dev/null | grep -qx -- "-P $1 DROP" || return 0
-    iptables --wait --insert "$@" --jump ACCEPT
-  fi
-  echo "$action: $*"
+# Without iptables, or without its kernel modules, there are no rules.
+rules=$(iptables --wait --list-rules 2>/dev/null) || exit 0
+
+# Print the rule if its chain needs it. The rules are spelled as iptables lists them.
+print_if_needed() {
+  if echo "$rules" | grep -qE -- "^(-P $1 DROP|-A $1 -j (DROP|REJECT.*))$"; then echo "$* $mark"; fi
 }
 
-rule FORWARD --in-interface "$2" --out-interface "$2"
-rule INPUT --in-interface "$2" --destination "$3" --protocol tcp --dport "$4"
+wanted=
+[ "$action" = remove ] || wanted=$(
+  print_if_needed FORWARD -i "$bridge" -o "$bridge"
+  print_if_needed INPUT -d "$3/32" -i "$bridge" -p tcp -m tcp --dport "$4"
+  print_if_needed OUTPUT -o "$bridge"
+)
+present=$(echo "$rules" | sed -n "s/^-A \(.* $mark\)$/\1/p")
+
+# Run iptables with option $1 for each rule in $2 that is missing in $3.
+change_rules() {
+  echo "$2" | grep -vxF -e "$3" -e '' | while read -r rule; do
+    # shellcheck disable=SC2086 # a rule has several words
+    [ -n "$dry_run" ] || iptables --wait "$1" $rule
+    echo "iptables $1 $rule"
+  done
+}
+
+change_rules -I "$wanted" "$present"
+change_rules -D "$present" "$wanted"

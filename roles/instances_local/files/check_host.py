@@ -11,11 +11,16 @@ import ipaddress
 import json
 import os
 import pathlib
+import platform
 import re
 import shutil
 import subprocess
 import sys
 import tempfile
+
+CONTAINER = "In a checkout of the collection, tools/container.sh up runs the machines in a container instead"
+# Where apt's own tools find Debian's default mirror. Ubuntu's package python-apt-common has this file too.
+APT_TEMPLATE = pathlib.Path("/usr/share/python-apt/templates/Debian.info")
 
 # Mounts an overlay and makes a bridge and every namespace a machine needs, all of it in namespaces that end with the trial.
 TRIALS = {
@@ -51,7 +56,9 @@ def platform_problems() -> list[str]:
     if os.geteuid() != 0:
         problems.append("you are not root; run the playbook as root")
     if not shutil.which("apt-get"):
-        problems.append("apt-get not found; local machines are built from Debian packages with Debian tools")
+        problems.append(
+            f"apt-get not found; local machines are built from Debian packages with Debian tools. {CONTAINER}"
+        )
     return problems
 
 
@@ -267,17 +274,39 @@ def lines_of(*command: str) -> list[str]:
     return subprocess.run(command, check=True, capture_output=True, text=True).stdout.splitlines()
 
 
+def find_archives(mirror: str) -> list[str]:
+    """Return Debian's archives for the machines, as apt lists them. The list is empty if apt must first update its lists."""
+    if mirror:
+        return [f"{mirror} stable main", f"{mirror} stable-updates main"]
+    ask = ["apt-get", "indextargets", "--format=$(REPO_URI) $(CODENAME) $(COMPONENT)", "Identifier: Packages"]
+    debian = lines_of(*ask, "Origin: Debian", "Architecture: amd64")
+    own = [line for line in debian if line.startswith(("http:", "https:", "mirror+file:"))]
+    if any("-" not in line.split()[1] for line in own):
+        return own
+    if not lines_of(*ask) or not APT_TEMPLATE.exists():
+        return []
+    found = re.search(r"^BaseURI: *https?(://\S+/debian)/?$", APT_TEMPLATE.read_text(encoding="utf-8"), re.MULTILINE)
+    return [*find_archives(f"http{found[1]}"), f"http{found[1]}-security stable-security main"] if found else []
+
+
+def find_mirror_problems(mirror: str) -> list[str]:
+    # A login would be copied into the image and the logs, so the message does not repeat the value.
+    if not mirror or re.fullmatch(r"https?://[^\s/@]+(/[^\s@]*)?", mirror):
+        return []
+    return ["invalid instances_local_mirror; expected an address without a login, such as http://mirror.example/debian"]
+
+
 def gather_facts(wish: dict) -> dict:
     """Ask dpkg, apt and the kernel what the role decides on."""
     packages = (
         line.split() for line in lines_of("dpkg-query", "--show", "--showformat=${Package} ${db:Status-Status}\n")
     )
-    targets = ["Identifier: Packages", "Origin: Debian", "Architecture: amd64"]
     settings = {name: "".join(lines_of("apt-config", "dump", "--format", "%v", name)) for name in wish["settings"]}
     addresses = lines_of("ip", "-oneline", "address", "show", "up") if shutil.which("ip") else []
     return {
         "installed": [name for name, status in packages if name in wish["packages"] and status == "installed"],
-        "apt_targets": lines_of("apt-get", "indextargets", "--format=$(REPO_URI) $(CODENAME) $(COMPONENT)", *targets),
+        "apt_targets": find_archives(wish["mirror"]),
+        "debian": platform.freedesktop_os_release()["ID"] == "debian",
         "apt_settings": {name: value for name, value in settings.items() if value},
         "addresses": [" ".join(line.split()[1:4]) for line in addresses],
         "existing": [path for path in wish["paths"] if os.path.exists(path)],
@@ -291,7 +320,7 @@ def main() -> None:
     if not problems:
         problems = kernel_problems(pathlib.Path(wish["directory"]))
         cgroup_problems, answer["notes"] = cgroup_state()
-        problems += cgroup_problems
+        problems += cgroup_problems + find_mirror_problems(wish["mirror"])
         problems += route_problems(wish, pathlib.Path("/proc/net/route").read_text(encoding="ascii"))
         old_problems, answer["extra"] = existing_machines(wish)
         problems += old_problems

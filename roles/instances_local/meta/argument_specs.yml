@@ -23,6 +23,12 @@ argument_specs:
         type: str
         choices: [bookworm, trixie]
         default: bookworm
+      instances_local_mirror:
+        description:
+          - The HTTP or HTTPS address of a mirror of Debian's archive, for new machines. These machines then do not use the security archive.
+          - By default, the Debian archives in this computer's apt sources. Without any, as on Ubuntu, apt's default mirror for Debian.
+        type: str
+        default: ""
       instances_local_packages:
         description:
           - Further Debian packages that all new machines have from the start, such as V(vim).

@@ -1,10 +1,7 @@
 ---
 - name: Install missing tools
-  aurora.cluster.deb_packages:
-    packages: "{{ missing }}"
-  vars:
-    missing: "{{ __instances_local_host_packages | difference(__instances_local_answer.facts.installed) }}"
-  when: missing | length > 0
+  ansible.builtin.include_tasks: _tools.yml
+  when: __instances_local_missing | length > 0
 
 - name: Query apt again for this computer's Debian repositories
   ansible.builtin.include_tasks: _archives.yml

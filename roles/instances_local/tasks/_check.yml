@@ -10,6 +10,7 @@
       bridge: "{{ __instances_local_bridge }}"
       cache: "{{ instances_local_cache_address }}"
       machines: "{{ __instances_local_machines }}"
+      mirror: "{{ instances_local_mirror }}"
       packages: "{{ __instances_local_host_packages }}"
       settings: "{{ __instances_local_apt_settings }}"
       paths: "{{ __instances_local_directories | map(attribute='path')

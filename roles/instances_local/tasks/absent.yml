@@ -34,11 +34,9 @@
     removes: "{{ instances_local_directory }}"
 
 - name: Remove the bridge's firewall rules
-  ansible.builtin.command:
-    argv: [sh, "{{ role_path }}/files/allow.sh", remove, "{{ __instances_local_bridge }}", "{{ instances_local_cache_address }}",
-           "{{ instances_local_cache_port }}"]
-  register: __instances_local_allowed
-  changed_when: __instances_local_allowed.stdout | length > 0
+  ansible.builtin.import_tasks: _firewall.yml
+  vars:
+    __instances_local_action: remove
 
 - name: Remove the bridge
   ansible.builtin.command:

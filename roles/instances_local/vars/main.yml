@@ -13,7 +13,9 @@ __instances_local_host_packages:
   - iproute2
   - mmdebstrap
   - openssh-client
+  - python-apt-common
   - systemd-container
+__instances_local_missing: "{{ __instances_local_host_packages | difference(__instances_local_answer.facts.installed) }}"
 
 # What the machines inherit from this computer's apt.
 __instances_local_apt_settings: ["Acquire::Check-Valid-Until", "Acquire::Check-Date"]

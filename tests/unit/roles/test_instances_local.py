@@ -125,6 +125,44 @@ def test_a_user_without_rights_is_told_before_anything_else():
     ]
 
 
+DEFAULT = [
+    "http://default.example/debian stable main",
+    "http://default.example/debian stable-updates main",
+    "http://default.example/debian-security stable-security main",
+]
+OWN = "https://own.example/debian/ bookworm main"
+
+
+@pytest.mark.parametrize(
+    ("debian", "others", "expected"),
+    [
+        ([OWN, "cdrom://Debian/ bookworm main"], [], [OWN]),
+        ([], ["http://own.example/ubuntu/ noble main"], DEFAULT),
+        (["cdrom://Debian/ bookworm main", "http://own.example/security/ bookworm-security main"], [], DEFAULT),
+        ([], [], []),
+    ],
+)
+def test_machines_get_debians_archive_on_any_system_with_apt(tmp_path, monkeypatch, debian, others, expected):
+    (tmp_path / "template").write_text("Suite: sid\nBaseURI: https://default.example/debian/\n")
+    monkeypatch.setattr(check_host, "APT_TEMPLATE", tmp_path / "template")
+    monkeypatch.setattr(check_host, "lines_of", lambda *ask: debian if "Origin: Debian" in ask else debian + others)
+    assert check_host.find_archives("") == expected
+    assert {line.split()[0] for line in check_host.find_archives("http://named.example")} == {"http://named.example"}
+
+
+def test_apt_brings_a_default_mirror(monkeypatch):
+    monkeypatch.setattr(check_host, "lines_of", lambda *ask: [] if "Origin: Debian" in ask else ["ubuntu"])
+    assert [line.split()[1] for line in check_host.find_archives("")] == ["stable", "stable-updates", "stable-security"]
+
+
+@pytest.mark.parametrize("mirror", ["mirror.example", "file:/srv", "http://a.example b", "http://me:secret@a.example"])
+def test_a_bad_mirror_is_refused(mirror):
+    (problem,) = check_host.find_mirror_problems(mirror)
+    assert "instances_local_mirror" in problem
+    assert "secret" not in problem
+    assert check_host.find_mirror_problems("https://mirror.example:8443/debian/") == []
+
+
 def prepare(directory, *options):
     return subprocess.run(
         [
