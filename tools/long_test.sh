@@ -5,7 +5,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-parts=(layouts embedded exoscale hosts partial sources secured grow ha aurora)
+parts=(layouts embedded exoscale hosts partial sources secured grow ha aurora fresh)
 [ "$#" -gt 0 ] || { printf '%s\n' "${parts[@]}"; exit; }
 part=$1
 [[ " ${parts[*]} " = *" $part "* ]] || { echo "long-$part: there is no such part. The parts are: ${parts[*]}" >&2; exit 2; }
@@ -21,6 +21,7 @@ commit=""
 case "$part" in
   layouts) pytest --numprocesses 2 --dist loadgroup -m operation tests/layouts ;;
   embedded) for tests in embedded/*/tests; do pytest -m slow "$tests"; done ;;
+  fresh) pytest --capture=no tests/fresh ;;
   *) tools/molecule.sh "$part" ;;
 esac
 echo "long-$part: passed after $SECONDS s"

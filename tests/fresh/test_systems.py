@@ -1,0 +1,108 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""README's commands in minimal Debian systems, which tools/fresh.sh makes. The scripts run there, and stop at the first failure."""
+
+from __future__ import annotations
+
+import subprocess
+from pathlib import Path
+
+import pytest
+
+ROOT = Path(__file__).parents[2]
+SYSTEMS = [pytest.param(release, id=f"debian{release}") for release in ("12", "13")]
+
+# This computer may be busy with other tests.
+PATIENCE = """
+mkdir -p inventory/group_vars/all
+printf '%s_timeout: 600\\n' instances_local hello_world {zookeeper,mesos_master,mesos_slave,aurora_scheduler}_health \\
+  >inventory/group_vars/all/patience.yml
+"""
+
+NOTHING_IS_LEFT = """
+test -z "$(ss --no-header --listening --tcp --udp)"
+test -z "$(find /etc/systemd/system /etc/rc?.d -name apt-cacher-ng.service -o -name 'S*apt-cacher-ng')"
+test ! -e /var/lib/aurora-cluster
+test ! -e "/sys/class/net/ac-$CLUSTER"
+"""
+
+UP = """
+useradd --create-home ada
+mv /root/cluster /home/ada
+cd /home/ada/cluster
+chown --recursive ada: .
+as_ada() { setpriv --reuid=ada --regid=ada --clear-groups "$@"; }
+as_ada make up && exit 1
+test ! -e .cache
+make up
+make status
+make down
+test -z "$(find . ! -user ada)"
+as_ada rm -r .cache
+"""
+
+# Stands in for Ubuntu: apt knows no archive from Debian, and does not trust Debian's keys by default.
+OTHER_SYSTEM = """
+sed -i 's/^ID=.*/ID=ubuntu/' /usr/lib/os-release
+sed -i 's|^deb |deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] |' /etc/apt/sources.list.d/*
+rm /etc/apt/trusted.gpg.d/*
+cat >/etc/apt/apt.conf.d/origin <<'END'
+APT::Update::Pre-Invoke {"rm -f /var/lib/apt/lists/*InRelease";};
+APT::Update::Post-Invoke {"sed -i 's/^Origin: Debian/Origin: Ubuntu/' /var/lib/apt/lists/*InRelease";};
+END
+make tools
+apt-get install -qq --yes --no-install-recommends iptables >/dev/null
+iptables -P FORWARD DROP
+iptables -P INPUT DROP
+iptables -A INPUT -i lo -j ACCEPT
+iptables -A INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT
+before=$(iptables -S)
+PATH=$PWD/.cache/venv/bin:$PATH
+
+ansible-playbook playbooks/provision.yml
+test -z "$(apt-get indextargets 'Origin: Debian')"
+tools/ssh.sh devtools1 apt-get update --error-on=any
+tools/ssh.sh devtools1 apt-cache policy | grep 'o=Debian.*n=bookworm-security'
+allowed=$(iptables -S)
+ansible-playbook --check playbooks/destroy.yml
+test "$(iptables -S)" = "$allowed"
+iptables -D FORWARD 1
+ansible-playbook --check playbooks/provision.yml
+test "$(iptables -S FORWARD)" = "-P FORWARD DROP"
+make down
+test "$(iptables -S)" = "$before"
+"""
+
+
+def run_in_system(release: str, script: str) -> str:
+    # The cgroups of machines are outside the system, so they must go after a failure too.
+    start = f"export CLUSTER=fresh{release}; trap '[ ! -d /var/lib/aurora-cluster ] || make down' EXIT\n"
+    command = [ROOT / "tools/fresh.sh", release, "-c", f"{start}trap 'echo \"failed: $BASH_COMMAND\"' ERR\n{script}"]
+    lines = []
+    with subprocess.Popen(
+        command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
+    ) as process:
+        for line in process.stdout:
+            print(line, end="", flush=True)
+            lines.append(line)
+    assert process.returncode == 0, "".join(lines[-30:])
+    return "".join(lines)
+
+
+@pytest.mark.parametrize("release", SYSTEMS)
+def test_make_up(release):
+    said = run_in_system(release, PATIENCE + UP + NOTHING_IS_LEFT)
+    assert f"sudo make up CLUSTER=fresh{release}" in said
+    assert "Hello World from " in said
+    assert "firewall of this computer" not in said
+
+
+@pytest.mark.parametrize("release", SYSTEMS)
+def test_make_unit_and_newest(release):
+    said = run_in_system(release, "unset CLUSTER; make unit newest")
+    assert ("there is no Python 3.13" in said) == (release == "12")
+
+
+def test_other_system_with_a_firewall():
+    said = run_in_system("12", PATIENCE + OTHER_SYSTEM + NOTHING_IS_LEFT)
+    assert said.count("The firewall of this computer was changed") == 2
+    assert said.count("The firewall of this computer would be changed") == 2
