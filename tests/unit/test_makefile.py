@@ -85,7 +85,12 @@ def run_tool(directory: Path, command: list[str], programs: dict[str, str], **en
     return subprocess.run(command, cwd=directory, env=environment, check=False, capture_output=True, text=True)
 
 
-APT = {"id": "echo 0", "dpkg-query": "false", "apt-get": 'echo "$1" >>asked'}
+APT = {
+    "id": "echo 0",
+    "dpkg-query": "echo 'installed other python3-apt (= 1), binutils '; echo 'config-files g++ '",
+    "apt-get": """case "$*" in *--simulate*mmdebstrap* | *--simulate*g++* | *--simulate*binutils*) false ;;
+        *--simulate*) ;; *) echo "$1" >>asked ;; esac""",
+}
 
 
 @pytest.mark.parametrize(
@@ -93,7 +98,7 @@ APT = {"id": "echo 0", "dpkg-query": "false", "apt-get": 'echo "$1" >>asked'}
     [
         ({}, "needs a system with apt"),
         ({**APT, "uname": "echo Linux aarch64"}, "machines need Linux on amd64"),
-        ({**APT, "apt-cache": '[ "$2" = mmdebstrap ] || echo "Candidate: 1"'}, "apt sources do not have mmdebstrap."),
+        (APT, "apt cannot install g++ mmdebstrap from"),
     ],
 )
 def test_up_names_the_container_before_it_installs(tmp_path, programs, reason):
