@@ -152,7 +152,10 @@ computer:
   type: str
 """
 
+import atexit
 import os
+import shutil
+import tempfile
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._apt.calls import Failed
@@ -251,7 +254,9 @@ def main() -> None:
     # Before the upgrade has begun, the list has the updates of the present release.
     full = bool(noted if wanted["state"] == "listed" else codename)
     only_security, only = (False, None) if codename else (wanted["only_security"], wanted["packages"])
-    upgrade = Upgrade(module.run_command, module.tmpdir, wanted["versions"], only_security, full, only)
+    directory = tempfile.mkdtemp()  # module.tmpdir warns if root has no directory for Ansible yet
+    atexit.register(shutil.rmtree, directory, ignore_errors=True)
+    upgrade = Upgrade(module.run_command, directory, wanted["versions"], only_security, full, only)
     try:
         if wanted["refresh"]:
             upgrade.apt.refresh(strict=True)
