@@ -46,8 +46,8 @@ PLAIN = re.compile(r"(?!=)[\w.~+=-]+", re.ASCII)
 PLAIN_IS = "ASCII letters, digits and . _ ~ + = - (no leading =)"
 AUTHORITY_NAME = "aurora.cluster CA"
 AUTHORITY_DAYS, HOST_DAYS = 3650, 730
-# Days before its end from which a certificate is replaced by the next run, and the audit names one that cannot be.
-RENEW_DAYS = 30
+# A run replaces a certificate this many days before its end: a user's certificate, and a generated certificate.
+RENEW_DAYS, RENEW_OWN_DAYS = 30, HOST_DAYS // 3
 # OpenSSL's numbers for a chain that does not end at an authority that is trusted.
 NOT_SIGNED = (2, 7, 18, 19, 20, 21)
 
@@ -198,6 +198,8 @@ class Secrets:
                 found.verify_directly_issued_by(authority)
         except (TypeError, ValueError, InvalidSignature):  # the first for a key of another kind
             return f"contains {host}.crt, which was not signed by ca.crt"
+        if days and found.not_valid_after_utc - found.not_valid_before_utc == datetime.timedelta(days=HOST_DAYS):
+            days = RENEW_OWN_DAYS if found.subject == _name(host[:64]) else days
         if found.not_valid_after_utc < _now() + datetime.timedelta(days=days):
             return f"contains {host}.crt, which is valid only until {found.not_valid_after_utc:%F}"
         known = [name.lower() for name in _names(found)]

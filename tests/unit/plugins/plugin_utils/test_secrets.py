@@ -6,9 +6,11 @@ from __future__ import annotations
 import datetime
 import ssl
 import stat
+import subprocess
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
+from ansible_collections.aurora.cluster.plugins.module_utils._look import certificates
 from ansible_collections.aurora.cluster.plugins.plugin_utils import _secrets
 from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import PASSWORDS, Secrets
 from cryptography import x509
@@ -78,6 +80,17 @@ def test_a_certificate_is_renewed_before_its_end_and_for_another_name(copy, monk
     late = _secrets._now() + datetime.timedelta(days=_secrets.HOST_DAYS - 10)
     monkeypatch.setattr(_secrets, "_now", lambda: late)
     assert store.certificate("one", NAMES)[0] != renamed
+
+
+@pytest.mark.parametrize(("life", "day", "renewed"), [(730, 480, False), (730, 490, True), (365, 300, False)])
+def test_only_our_certificates_are_renewed_in_their_last_third(copy, monkeypatch, life, day, renewed):
+    store, _directory = copy
+    with monkeypatch.context() as patch:
+        patch.setattr(_secrets, "HOST_DAYS", life)
+        before = store.certificate("two", ["two"])[0]
+    late = _secrets._now() + datetime.timedelta(days=day)
+    monkeypatch.setattr(_secrets, "_now", lambda: late)
+    assert (store.certificate("two", ["two"])[0] != before) == renewed
 
 
 @pytest.mark.parametrize(
@@ -229,3 +242,17 @@ def test_a_user_s_certificates_are_good_if_daemons_accept_them(tmp_path, company
     problem = Secrets(str(tmp_path)).certificate_problem("one", NAMES)
     assert told in problem
     assert bool(told) == bool(problem)
+
+
+def test_a_machine_reads_when_its_deployed_certificate_expires(copy, monkeypatch):
+    def run(words):
+        done = subprocess.run(words, capture_output=True, text=True, check=False)
+        return done.returncode, done.stdout, done.stderr
+
+    store, directory = copy
+    certificate, key = store.certificate("one", NAMES)
+    (directory / "mesos-agent.pem").write_text(key + certificate)
+    monkeypatch.setattr(certificates, "DIRECTORY", str(directory))
+    paths = [str(directory / name) for name in ("mesos-agent.pem", "missing.pem", "one.key")]
+    end = x509.load_pem_x509_certificate(certificate.encode()).not_valid_after_utc.timestamp()
+    assert certificates.read_expiry(run, paths) == {paths[0]: end}
