@@ -331,6 +331,17 @@ def test_two_hundred_megabytes_are_refused_at_once(server):
         assert b"Request body too large: the limit is 4194304 bytes" in connection.recv(1000) + connection.recv(1000)
 
 
+def test_a_failed_backup_is_counted(server):
+    def full_disk(_directory, _keep):
+        raise OSError("No space left on device")
+
+    assert json.loads(get(f"{server.url}/vars.json")[1])["scheduler_backup_failed"] == 0
+    server.scheduler.store.backup = full_disk
+    with pytest.raises(OSError, match="No space"):
+        type(server.scheduler).backup(server.scheduler)
+    assert json.loads(get(f"{server.url}/vars.json")[1])["scheduler_backup_failed"] == 1
+
+
 def test_metrics_of_earlier_releases_are_there(server):
     values = json.loads(get(f"{server.url}/vars.json")[1])
     names = {"jvm_uptime_secs", "http_500_responses_events", "zk_connection_state_CONNECTED", "task_store_RUNNING"}

@@ -7,11 +7,14 @@ Started with the port, and with the file of Prometheus' targets: only these get 
 
 from __future__ import annotations
 
+import contextlib
 import functools
 import json
 import re
 import socket
+import ssl
 import sys
+import time
 import urllib.request
 from collections.abc import Iterator
 from http.client import HTTPException
@@ -24,6 +27,7 @@ from prometheus_client import CONTENT_TYPE_LATEST, CollectorRegistry, generate_l
 from prometheus_client.core import UntypedMetricFamily
 
 TIMEOUT = 8  # seconds; Prometheus waits for ten
+CERTIFICATE_PERIOD = 300  # seconds between two readings of a daemon's certificate
 # What ZooKeeper tells without leave, in its words, and how mntr calls it.
 SRVR = {
     "Latency min/avg/max": ("zk_min_latency", "zk_avg_latency", "zk_max_latency"),
@@ -69,6 +73,23 @@ def zookeeper(host: str, port: int) -> dict[str, object]:
     return {**figures, "zk_leads": int(figures["zk_server_state"] in ("leader", "standalone"))}
 
 
+@functools.lru_cache(maxsize=4096)
+def read_certificate(host: str, port: int, authority: str, _period: int) -> dict[str, object]:
+    """Return when the certificate that a daemon presents expires, and when the authority expires."""
+    context = ssl.create_default_context(cafile=authority)
+    with (
+        socket.create_connection((host, port), TIMEOUT) as plain,
+        context.wrap_socket(plain, server_hostname=host) as tls,
+    ):
+        start, end = (ssl.cert_time_to_seconds(tls.getpeercert()[name]) for name in ("notBefore", "notAfter"))
+    authorities = [ssl.cert_time_to_seconds(one["notAfter"]) for one in context.get_ca_certs()]
+    return {
+        "certificate_expiry_seconds": end,
+        "certificate_lifetime_seconds": end - start,
+        "authority_expiry_seconds": min(authorities, default=None),
+    }
+
+
 def page(url: str, known: bool) -> dict[str, object]:
     """Return what a page of Mesos or Aurora tells. known: whether it may see the cluster's login."""
     parts = urlsplit(url)
@@ -86,6 +107,11 @@ def page(url: str, known: bool) -> dict[str, object]:
     figures = json.loads(body)
     if not isinstance(figures, dict):
         raise ValueError("the response is not a JSON object")
+    if known and parts.scheme == "https" and login.get("authority"):
+        # While a cluster is being secured, a daemon may not speak TLS yet.
+        with contextlib.suppress(OSError):
+            period = int(time.time() // CERTIFICATE_PERIOD)
+            figures.update(read_certificate(parts.hostname, port, login["authority"], period))
     return figures
 
 

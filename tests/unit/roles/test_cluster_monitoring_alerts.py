@@ -12,6 +12,7 @@ import yaml
 ROOT = Path(__file__).parents[3]
 RULES = ROOT / "roles/cluster_monitoring/files/rules.yml"
 PROMTOOL = ROOT / ".cache/promtool"
+DAY = 86400
 HEALTHY = {
     'up{component="zookeeper", instance="a:2181", machine="a"}': 1,
     'up{component="mesos_master", instance="a:5050", machine="a"}': 1,
@@ -21,7 +22,18 @@ HEALTHY = {
     'master_elected{machine="a"}': 1,
     'framework_registered{machine="a"}': 1,
     'slave_registered{machine="a"}': 1,
+    'master_elected{machine="b"}': 0,
+    'master_slaves_connected{machine="a"}': 1,
+    'master_slaves_connected{machine="b"}': 0,
     'task_store_PENDING{machine="a"}': 0,
+    # One crash long ago, and a failed backup before the series begin.
+    'task_store_THROTTLED{machine="a"}': "0 1 1 0x17",
+    'scheduler_backup_failed{machine="a"}': 3,
+    'certificate_expiry_seconds{machine="a"}': 31 * DAY,
+    'certificate_lifetime_seconds{machine="a"}': 730 * DAY,
+    'certificate_expiry_seconds{machine="b"}': 3 * DAY,
+    'certificate_lifetime_seconds{machine="b"}': 7 * DAY,
+    'authority_expiry_seconds{machine="a"}': 31 * DAY,
     'master_cpus_percent{machine="a"}': 0.5,
     'master_mem_percent{machine="a"}': 0.5,
     'jvm_memory_heap_mb_used{machine="a"}': 100,
@@ -40,12 +52,28 @@ WRONG = {
     "NoMesosLeader": {'master_elected{machine="a"}': None},
     "NoAuroraLeader": {'framework_registered{machine="b"}': 1},
     "AgentIsNotRegistered": {'slave_registered{machine="a"}': 0},
+    # The embedded scheduler leaves out a state that no task has.
+    "ServiceKeepsCrashing": {'task_store_THROTTLED{machine="a"}': "1 stale 1 1 stale " * 4},
+    "BackupFailed": {'scheduler_backup_failed{machine="a"}': "0x10 1x9"},
     "TasksArePending": {'task_store_PENDING{machine="a"}': 2},
     "ClusterIsFull": {'master_mem_percent{machine="a"}': 0.95},
     "SchedulerHeapIsFull": {'jvm_memory_heap_mb_used{machine="a"}': 490},
     "DiskIsFull": {'node_filesystem_avail_bytes{machine="a", fstype="ext4", mountpoint="/"}': 5},
     "MemoryIsFull": {'node_memory_MemAvailable_bytes{machine="a"}': 1},
+    "CertificateExpiresSoon": {'certificate_expiry_seconds{machine="a"}': 29 * DAY},
+    "AuthorityExpiresSoon": {'authority_expiry_seconds{machine="a"}': 29 * DAY},
 }
+OTHER_CAUSES = [
+    ("AgentIsNotRegistered", {'slave_registered{machine="b"}': 1}),
+    ("CertificateExpiresSoon", {'certificate_expiry_seconds{machine="b"}': DAY}),
+    (
+        "DiskIsFull",
+        {
+            'node_filesystem_avail_bytes{machine="a", fstype="xfs", mountpoint="/mnt/data"}': 0,
+            'node_filesystem_size_bytes{machine="a", fstype="xfs", mountpoint="/mnt/data"}': 100,
+        },
+    ),
+]
 
 
 @pytest.fixture(scope="module")
@@ -59,8 +87,12 @@ def promtool():
     return run
 
 
-def case(series: dict[str, float | None], alerts: list[str]) -> dict:
-    told = [{"series": name, "values": f"{value}x20"} for name, value in series.items() if value is not None]
+def case(series: dict[str, float | str | None], alerts: list[str]) -> dict:
+    told = [
+        {"series": name, "values": value.strip() if isinstance(value, str) else f"{value}x20"}
+        for name, value in series.items()
+        if value is not None
+    ]
     firing = [{"labels": f'{{alertname="{alert}"}}', "value": 1} for alert in alerts]
     asked = {"expr": 'count by (alertname) (ALERTS{alertstate="firing"})', "eval_time": "20m", "exp_samples": firing}
     return {"interval": "1m", "input_series": told, "promql_expr_test": [asked]}
@@ -69,7 +101,11 @@ def case(series: dict[str, float | None], alerts: list[str]) -> dict:
 def test_each_alert_fires_for_its_cause_alone(promtool, tmp_path):
     known = [rule["alert"] for group in yaml.safe_load(RULES.read_text())["groups"] for rule in group["rules"]]
     assert known == list(WRONG)
-    cases = [case(HEALTHY, []), case({}, []), *(case({**HEALTHY, **wrong}, [alert]) for alert, wrong in WRONG.items())]
+    cases = [
+        case(HEALTHY, []),
+        case({}, []),
+        *(case({**HEALTHY, **wrong}, [alert]) for alert, wrong in [*WRONG.items(), *OTHER_CAUSES]),
+    ]
     (tmp_path / "cases.yml").write_text(yaml.safe_dump({"rule_files": [str(RULES)], "tests": cases}))
     done = promtool("test", "rules", tmp_path / "cases.yml")
     assert done.returncode == 0, done.stdout + done.stderr

@@ -7,6 +7,7 @@ import base64
 import json
 import shutil
 import socketserver
+import ssl
 import subprocess
 import time
 import urllib.error
@@ -17,6 +18,8 @@ from threading import Thread
 from typing import ClassVar
 
 import pytest
+from ansible_collections.aurora.cluster.plugins.plugin_utils._certificates import certificates
+from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import Secrets
 
 ROOT = Path(__file__).parents[3]
 FILES = ("roles/cluster_monitoring/files/exporter.py", "plugins/module_utils/_look/fetch.py")
@@ -71,9 +74,13 @@ def daemon():
 
 
 @pytest.fixture(scope="module")
-def ask(daemon, tmp_path_factory):
+def place(tmp_path_factory):
+    return tmp_path_factory.mktemp("exporter")
+
+
+@pytest.fixture(scope="module")
+def ask(daemon, place):
     """How to ask the exporter for a target: status, and the lines with figures or the reason. It knows one target as the cluster's own."""
-    place = tmp_path_factory.mktemp("exporter")
     for file in FILES:
         shutil.copy(ROOT / file, place)
     (place / "credentials.json").write_text(
@@ -151,3 +158,27 @@ def test_zookeeper_without_mntr_tells_the_most_important_figures(ask, monkeypatc
         *figures
     }
     assert (alone[0], "has no quorum" in alone[1][0]) == (502, True)
+
+
+def test_a_daemon_with_tls_tells_when_its_certificate_expires(ask, place):
+    store = Secrets(str(place))
+    store.certificate("daemon", ["127.0.0.1"])
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(place / "daemon.crt", place / "daemon.key")
+    kept = {path: path.read_text() for path in (place / "credentials.json", place / "targets.json")}
+    with ThreadingHTTPServer(("127.0.0.1", 0), Daemon) as server:
+        server.socket = context.wrap_socket(server.socket, server_side=True)
+        Thread(target=server.serve_forever, daemon=True).start()
+        url = f"https://127.0.0.1:{server.server_port}/figures"
+        try:
+            (place / "credentials.json").write_text(json.dumps({"logins": [], "authority": str(place / "ca.crt")}))
+            (place / "targets.json").write_text(json.dumps([{"labels": {"__param_target": url}}]))
+            figures = {name: float(value) for name, value in map(str.split, ask(url)[1])}
+        finally:
+            server.shutdown()
+            for path, text in kept.items():
+                path.write_text(text)
+    own, authority = (certificates((place / name).read_bytes())[0] for name in ("daemon.crt", "ca.crt"))
+    assert figures["certificate_expiry_seconds"] == own.not_valid_after_utc.timestamp()
+    assert figures["certificate_lifetime_seconds"] == 730 * 86400
+    assert figures["authority_expiry_seconds"] == authority.not_valid_after_utc.timestamp()
