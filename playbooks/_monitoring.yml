@@ -2,7 +2,7 @@
 # After _look.yml. `monitors` are the machines whose monitoring is updated, and `exporter_hosts` are the machines that get a node exporter.
 - name: Expose machine metrics to Prometheus
   hosts: "{{ groups['cluster_monitoring'] | default([])
-    | ternary(exporter_hosts | default(hostvars | default({}) | aurora.cluster.plan_hosts(states=['new'])), 'all:!all') }}"
+    | ternary(exporter_hosts | default(hostvars | default({}) | aurora.cluster._hosts_needing_exporter), 'all:!all') }}"
   gather_facts: false
   strategy: ansible.builtin.free
   become: true

@@ -44,3 +44,15 @@
   ansible.builtin.import_playbook: verify.yml
   vars:
     components: [cluster_monitoring]
+
+- name: Test the receiver of alerts
+  hosts: "{{ hostvars | default({}) | aurora.cluster._testing_alerts(groups) | default('all:!all', true) }}"
+  gather_facts: false
+  strategy: ansible.builtin.linear
+  become: true
+  tasks:
+    - name: Test the receiver of alerts
+      ansible.builtin.include_role:
+        name: aurora.cluster.cluster_monitoring
+        tasks_from: _test_alert
+        rolespec_validate: false

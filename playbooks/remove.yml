@@ -62,6 +62,22 @@
         __aurora_cluster_left: true
       when: group_names | intersect('all' | aurora.cluster._components) == ['mesos_slave']
 
+- name: Stop monitoring the removed agents
+  hosts: "{{ groups['cluster_monitoring'] | default(groups['devtools'] | default([]), true) | default('all:!all', true) }}"
+  gather_facts: false
+  strategy: ansible.builtin.linear
+  ignore_unreachable: true
+  become: true
+  tasks:
+    - name: Remove the agents from the targets of Prometheus
+      ansible.builtin.include_role:
+        name: aurora.cluster.cluster_monitoring
+        tasks_from: _remove_targets
+        rolespec_validate: false
+      vars:
+        __cluster_monitoring_removed: "{{ hostvars.values() | selectattr('__aurora_cluster_machines', 'defined') | map(attribute='__aurora_cluster_machines')
+          | first | default([]) }}"
+
 - name: Remove departing machines from the hosts files
   ansible.builtin.import_playbook: hosts.yml
   vars:

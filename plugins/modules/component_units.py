@@ -59,6 +59,8 @@ from ansible_collections.aurora.cluster.plugins.module_utils._components import 
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 from ansible_collections.aurora.cluster.plugins.module_utils._look.running import deployed_units, wait_for_units
 
+REMEDY = "Correct the cause that the log shows, if any. aurora.cluster.site starts stopped units."
+
 
 @reported
 def main() -> None:
@@ -74,7 +76,7 @@ def main() -> None:
         module.fail_json(msg=f"Invalid component {unknown[0]}: expected one of {', '.join(COMPONENTS)}", units=[])
     units = list(dict.fromkeys(module.params["units"] + deployed_units(module.params["components"])))
     if problems := wait_for_units(module.run_command, units, module.params["timeout"]):
-        module.fail_json(msg="\n\n".join(problems), units=units)
+        module.fail_json(msg="\n\n".join([*problems, REMEDY]), units=units)
     module.exit_json(changed=False, units=units)
 
 

@@ -4,6 +4,8 @@
 
 from __future__ import annotations
 
+import re
+
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import programs, released
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain_groups, plain_hosts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import effective_value, load_roles
@@ -13,6 +15,8 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._scheduler_kind imp
 ALWAYS = ("python3-apt",)
 # What the role mesos_slave installs besides, so that its executor can bring images.
 IMAGES = ["skopeo", "umoci"]
+# The role cluster_monitoring installs these even if its list of dependencies leaves them out.
+MONITORING = ["prometheus-node-exporter", "python3-bcrypt"]
 
 
 def machine_packages(hostvars, groups):
@@ -36,4 +40,6 @@ def packages_of(variables, defaults, prefix):
     own = [f"{effective('package_name')}={effective('package_version')}"]
     with_images = prefix == "mesos_slave_executor" and variables.get("mesos_slave_images") == "executor"
     more = list(effective("package_dependencies") or []) + (IMAGES if with_images else [])
+    if prefix == "cluster_monitoring":
+        more += [name for name in MONITORING if name not in [re.split("[=/]", other)[0] for other in more]]
     return (own if effective("install_method") == "package" else []) + more

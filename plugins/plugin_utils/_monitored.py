@@ -10,9 +10,11 @@ from typing import Any
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._endpoints import Groups, setting
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import has_observer
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import MACHINE, raw
 
 UNITS = frozenset(COMPONENTS["cluster_monitoring"].ports.values())
+PROMETHEUS = COMPONENTS["cluster_monitoring"].ports["cluster_monitoring_port"]
 
 
 def _pages(groups: Groups, hostvars: Any, tls: bool) -> Iterator[tuple[str, str, str, str]]:
@@ -54,12 +56,28 @@ def targets(groups: Groups, hostvars: Any, machine: str, tls: bool) -> list[dict
     return daemons + machines
 
 
+def without_agents(watched: list[dict[str, Any]], removed: list[str], groups: Groups) -> list[dict[str, Any]]:
+    """Return the targets without the removed agents. A machine that has another component keeps its node exporter's target."""
+    staying = {host for name in COMPONENTS if name != "mesos_slave" for host in groups.get(name, [])}
+    gone = {("mesos_slave", host) for host in removed} | {("machine", host) for host in removed if host not in staying}
+    return [group for group in watched if (group["labels"]["component"], group["labels"]["machine"]) not in gone]
+
+
+def testing_alerts(hostvars: Any, groups: Groups) -> list[str]:
+    """Return the monitoring machines that send a test alert."""
+    hosts = groups.get("cluster_monitoring", [])
+    return [host for host in hosts if host in hostvars and read(hostvars[host], "cluster_monitoring_test_alert")]
+
+
 def monitored_on(hostvars: Any, groups: Mapping[str, list[str]]) -> list[str]:
     """Return the machines that were seen to have the monitoring, whatever the inventory says."""
     found = []
     for host in groups.get("aurora_cluster", []):
         facts = raw(hostvars, host).get("ansible_facts", {})
         seen = [look["units"] for name, look in facts.items() if name.startswith("aurora_cluster_") and look]
+        # Before a cluster has its secrets, preflight sees only which units listen.
+        listening = (raw(hostvars, host).get(MACHINE) or {}).get("listening") or []
+        seen += [[PROMETHEUS] for entry in listening if entry["unit"] == PROMETHEUS]
         if any(UNITS & {*units} for units in seen):
             found.append(host)
     return found

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import datetime
 from collections import Counter
 from collections.abc import Mapping
 
@@ -12,6 +13,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import LE
 from ansible_collections.aurora.cluster.plugins.module_utils._look.cluster_health import AMOUNTS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._backup import age
 from ansible_collections.aurora.cluster.plugins.plugin_utils._endpoints import cluster_name
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.difference import archive_version
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import cluster_plan
@@ -21,6 +23,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import 
     grouped,
     hosts_files,
     join_names,
+    node_exporters,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._summary import cluster_units, interfaces, machines
 
@@ -144,9 +147,68 @@ def half_secured(groups: Mapping, hostvars: Mapping) -> tuple[str, str]:
     )
 
 
-def _advice(silent: list[str], security: str, others: list[str], refused: bool) -> list[str]:
+def _with_all_units(groups: Mapping, hostvars: Mapping, row: tuple) -> tuple:
+    """Return a machine's row with the stopped units that only the inspection of its components has seen, such as Alertmanager."""
+    host, address, role, state = row
+    asked = cluster_units(host, groups, hostvars)
+    seen = [_seen(hostvars, host, name).get("daemons", {}) for name in COMPONENTS if host in groups.get(name, [])]
+    units = {unit.removesuffix(".service"): daemon["active"] for daemons in seen for unit, daemon in daemons.items()}
+    stopped = [f"{unit} inactive" for unit, active in units.items() if not active and unit not in asked]
+    if not stopped:
+        return row if asked != ["ssh"] or not units else (host, address, role, "running")
+    return host, address, role, ", ".join(stopped if state == "running" or asked == ["ssh"] else [state, *stopped])
+
+
+def certificates(groups: Mapping, hostvars: Mapping) -> list[dict]:
+    """Return machine, path and expiry date of each deployed certificate, the earliest first."""
+    found = {
+        (end, host, path)
+        for host in groups.get("aurora_cluster", [])
+        for component in COMPONENTS
+        for path, end in _seen(hostvars, host, component).get("certificates", {}).items()
+    }
+    return [
+        {"machine": host, "path": path, "expires": f"{datetime.datetime.fromtimestamp(end, datetime.timezone.utc):%F}"}
+        for end, host, path in sorted(found)
+    ]
+
+
+def _first_expiry(found: list[dict]) -> str:
+    first = found[0]
+    days = (datetime.date.fromisoformat(first["expires"]) - datetime.datetime.now(datetime.timezone.utc).date()).days
+    when = f"expires on {first['expires']}, in {days} days" if days >= 0 else f"expired on {first['expires']}"
+    return f"the first {when}: {first['path']} on {first['machine']}"
+
+
+def _by_name(groups: Mapping, hostvars: Mapping, rows: list[tuple], state: Mapping) -> dict:
+    """Return the tables' values for scripts, which should not depend on the order of columns."""
+    tasks = Counter(task["agent"] for task in state["tasks"])
+    members = {}
+    for name in filter(groups.get, COMPONENTS):
+        answers = state["members"].get(name, {})
+        leaders = [host for host, answer in answers.items() if answer["mode"] in LEADING]
+        members[name] = {
+            "versions": {host: _version(_seen(hostvars, host, name)) for host in groups[name]},
+            "leaders": leaders,
+            "followers": [host for host, answer in answers.items() if answer["healthy"] and host not in leaders],
+        }
+    return {
+        "machines": {
+            host: {"address": address, "state": runs, "components": role.split(",") if role else []}
+            for host, address, role, runs in rows
+        },
+        "components": members,
+        "agents": {agent["name"]: {**agent, "tasks": tasks[agent["name"]]} for agent in state["agents"]},
+    }
+
+
+def _advice(silent: list[str], security: str, others: list[str], refused: bool, local: bool) -> list[str]:
     """Return what to do about the problems, the first step first."""
     steps = []
+    if silent and local:
+        # The other problems follow from the stopped machines, and `make up` deploys too.
+        up = "Run make up, or aurora.cluster.provision with this inventory. Local machines do not start again after a reboot of this computer."
+        return [up, *filter(None, [security])]
     if silent:
         steps.append(
             f"Start {join_names(silent)}, or check that the controller can log in: ansible {silent[0]} -m ping"
@@ -180,6 +242,7 @@ def verdict(name: str, problems: list[str], advice: list[str]) -> list[str]:
 def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> dict:
     """Return problems, advice, tables (title, head, rows), facts (name, text), the plan's lines, interfaces (name, URL), and all as text.
 
+    machines, components, agents and certificates have the same values by name, for scripts.
     backups: those that are there, the newest last.
     """
     asked = [hostvars[host][STATE] for host in hostvars if "problems" in hostvars[host].get(STATE, {})]
@@ -194,13 +257,16 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
     ]
     silent = [host for host in hosts if hostvars[host].get(UNITS, {}).get("unreachable")]
     plan = cluster_plan(hostvars, groups, looked_at, [name for name in COMPONENTS if name in groups])
-    rows = machines(groups, hostvars, UNITS)
+    seen = machines(groups, hostvars, UNITS)
+    rows = [_with_all_units(groups, hostvars, row) for row in seen]
     # Some daemons cannot be asked over the network, as Thermos' observer.
     stopped = [
         f"{host}: {state}"
-        for host, _address, _role, state in rows
-        if state not in ("running", "unreachable") and cluster_units(host, groups, hostvars) != ["ssh"]
+        for (host, _address, _role, state), before in zip(rows, seen, strict=True)
+        if state not in ("running", "unreachable")
+        and (cluster_units(host, groups, hostvars) != ["ssh"] or state != before[3])
     ]
+    no_exporter = plan["node_exporters"]["missing"]
     unsecured, secure_it = half_secured(groups, hostvars)
     to_do = [row for row in plan["rows"] if row["state"] != SAME and not unsecured]
     tables = [
@@ -214,7 +280,7 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
         (
             "What aurora.cluster.site would do",
             ("COMPONENT", "MACHINE", "PLAN", "WHY"),
-            [*hosts_files(plan["hosts_files"]), *grouped(to_do)],
+            [*hosts_files(plan["hosts_files"]), *grouped(to_do), *node_exporters(no_exporter, [])],
         ),
     ]
     tables = [table for table in tables if table[2]]
@@ -224,6 +290,8 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
         ("Tasks", _tasks(groups, state)),
         ("Last backup", f"{age(backups[-1])} old, {backups[-1]}" if backups else "none on the controller"),
     ]
+    if deployed := certificates(groups, hostvars):
+        facts.append(("Certificates", _first_expiry(deployed)))
     if silent:
         facts.append(
             (
@@ -241,14 +309,21 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
         *state["problems"],
     ]
     # With problems, preflight may refuse for a reason that the plan does not know, such as a full disk.
-    if not problems and not plan["hosts_files"] and all(row["state"] == SAME for row in plan["rows"]):
+    if (
+        not problems
+        and not plan["hosts_files"]
+        and not no_exporter
+        and all(row["state"] == SAME for row in plan["rows"])
+    ):
         facts.append(("Plan", "aurora.cluster.site would make no changes"))
-    advice = _advice(
-        silent, secure_it, stopped + state["problems"], any(row["state"] == REFUSED for row in plan["rows"])
-    )
+    refused = any(row["state"] == REFUSED for row in plan["rows"])
+    local = all(read(hostvars[host], "aurora_cluster_provider") == "local" for host in silent)
+    advice = _advice(silent, secure_it, stopped + state["problems"], refused, local)
     said = verdict(cluster_name(groups, hostvars), problems, advice)
     text = [line for title, head, rows in tables for line in [*aligned([head, *short.get(title, rows)]), ""]]
     return {
+        **_by_name(groups, hostvars, rows, state),
+        "certificates": deployed,
         "advice": advice,
         "problems": problems,
         "tables": tables,

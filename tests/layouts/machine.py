@@ -186,6 +186,8 @@ def python(_name: str, *words: str) -> int:
     sys.argv, sys.executable = [words[0] if words else "", *words[1:]], "/usr/bin/python3"
     for name in [name for name in sys.modules if name.startswith(("ansible_collections", "layouts", "doubles"))]:
         del sys.modules[name]  # the module brings its own
+    if "Package: python3-bcrypt\n" in STATUS.read_text():
+        sys.modules["bcrypt"] = types.SimpleNamespace(gensalt=lambda _rounds: b"", hashpw=lambda *_given: b"pretended")
     real = runpy.run_module
 
     def run(mod_name: str, **more: object) -> object:

@@ -59,7 +59,7 @@ TASKS = {
         "only if the fact ownership says that the component was deployed",
     ),
     "roles/cluster_monitoring/tasks/_node_exporter.yml": (1, NAMED),
-    "roles/cluster_monitoring/tasks/machine.yml": (1, NAMED),
+    "roles/cluster_monitoring/tasks/_remove_targets.yml": (1, "only a file with the labels that the role writes"),
     "roles/devtools/tasks/install.yml": (2, "links into the archive; the plan refuses links of the user's"),
     "roles/firewall/tasks/_change.yml": (2, NAMED),
     "roles/firewall/tasks/main.yml": (1, NAMED),

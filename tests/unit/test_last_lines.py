@@ -24,7 +24,8 @@ ROOT = Path(__file__).parents[2]
 )
 def test_notes_follow_the_addresses(tmp_path, security, program, lines):
     """Nothing said after the first run that everybody could run programs as root."""
-    play = yaml.safe_load((ROOT / "playbooks/verify.yml").read_text())[0]
+    plays = yaml.safe_load((ROOT / "playbooks/verify.yml").read_text())
+    [play] = [play for play in plays if play["name"] == "Show the result"]
     fact = {"aurora_cluster_aurora_scheduler": {"wanted": {"programs": [program]}}, "cacheable": True}
     show = [task for task in play["tasks"] if task["name"] == "Show the web UI URLs"]
     play["tasks"] = [{"ansible.builtin.set_fact": fact}, *show]

@@ -36,6 +36,8 @@ def test_everything_is_watched_until_it_is_no_more():
     for target in targets():
         seen[target["labels"]["machine"]].add(target["labels"]["component"])
     assert seen == DAEMONS
+    disks = CLUSTER.get("one", 9090, "/api/v1/query?query=node_filesystem_avail_bytes")["data"]["result"]
+    assert {disk["metric"]["machine"] for disk in disks if disk["metric"]["mountpoint"] == "/"} == {*NAMES}
 
     CLUSTER.machine("two").check_output("systemctl stop thermos")
     try:

@@ -78,6 +78,22 @@ def silent_daemons(members: Mapping[str, Mapping[str, Mapping[str, Any]]]) -> li
     ]
 
 
+def hosts_needing_exporter(hostvars: Any) -> list[str] | str:
+    """Return the machines that are new in the plan, or whose node exporter does not listen."""
+    plan: Mapping[str, Any] = next((raw(hostvars, host)[PLAN] for host in hostvars if PLAN in raw(hostvars, host)), {})
+    new = [row["host"] for row in plan.get("rows", []) if row["state"] == NEW]
+    return list(dict.fromkeys(new + plan.get("node_exporters", {}).get("missing", []))) or "all:!all"
+
+
+def hosts_to_verify(hostvars: Any, groups: Mapping[str, list[str]], components: list[str]) -> list[str] | str:
+    """Return the machines whose units are checked at the end. A run without changes has seen the units when it made its plan."""
+    if any(raw(hostvars, host).get("__aurora_cluster_locks") is False for host in groups.get("aurora_cluster", [])):
+        return "all:!all"
+    everywhere = any(COMPONENTS[name].on_all_machines and groups.get(name) for name in components)
+    hosts = [host for name in (COMPONENTS if everywhere else components) for host in groups.get(name, [])]
+    return list(dict.fromkeys(hosts)) or "all:!all"
+
+
 def with_whole_values(hosts: str) -> str:
     """Return the hosts of a playbook's first play unchanged. Fail if ansible-core is too old, or part of a value given with -e would be lost."""
     if too_old := core_problem():

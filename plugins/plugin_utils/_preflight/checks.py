@@ -20,6 +20,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.inventor
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.names import check_left_out, check_named
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.receivers import check_receivers
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.sources import (
     check_files,
     check_sources,
@@ -54,6 +55,7 @@ def inventory_problems(hostvars, groups, chosen):
     check_archives(hosts, groups, known, problems)
     check_names(names, known, problems, warnings)
     check_role_variables(hosts, groups, known, problems)
+    check_receivers(hosts, groups, problems)
     check_attributes(hosts, groups, warnings)
     check_sources(hosts, groups, known, problems)
     check_versions(hosts, groups, known, chosen, problems)

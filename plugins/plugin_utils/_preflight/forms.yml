@@ -53,10 +53,15 @@
   shortest: 2h
 - variables: [cluster_monitoring_interval]
   shortest: 1ms
+# An address is ops@example.org, Ops <ops@example.org> or "Doe, Jo" <jo@example.org>.
 - variables: [cluster_monitoring_alerts_to]
-  value: "|[^@\\s]+@[^@\\s/]+|https?://\\S+"
-  is: an email address or an Alertmanager webhook URL
+  value: '(?x) | https?://\S+ | (([^@\s<>,:;"]+ @ [^@\s<>,:;"/]+
+    | ("[^"]*"\s* | [^<>@,:;"]*) <[^@\s<>,:;"]+ @ [^@\s<>,:;"/]+>) \s* (,\s*|$))+'
+  is: email addresses with commas between them, an Alertmanager webhook URL, or a list of both
   secret: true
+- variables: [cluster_monitoring_mail_from]
+  value: '(?x) (("[^"]*"\s* | [^<>@,:;"]*) (<))? [^@\s<>,:;"]+ @ [^@\s<>,:;"/]+ (?(3)>|)'
+  is: an email address, such as prometheus@example.org or Prometheus <prometheus@example.org>
 - variables: [cluster_monitoring_mail_server]
   value: "[^\\s:/]+:[0-9]+"
   is: a host and port, such as localhost:25

@@ -4,22 +4,19 @@
 
 from __future__ import annotations
 
-import ctypes
 import json
 import os
 import shutil
 from pathlib import Path
 
+import bcrypt
+
 TO = Path("/run/aurora-cluster/prometheus-web.yml")
 CERTIFICATE = "/etc/aurora-cluster/cluster-monitoring.pem"  # with its key
 
-library = ctypes.CDLL("libcrypt.so.1")
-library.crypt.restype = library.crypt_gensalt.restype = ctypes.c_char_p
 known = json.loads(Path("/etc/aurora-cluster/credentials.json").read_text(encoding="utf-8"))
-users = {
-    name: library.crypt(password.encode(), library.crypt_gensalt(b"$2b$", 10, None, 0)).decode()
-    for name, password in known["logins"]
-}
+# bcrypt reads only 72 bytes of a password, and newer versions of the library refuse more.
+users = {name: bcrypt.hashpw(password.encode()[:72], bcrypt.gensalt(10)).decode() for name, password in known["logins"]}
 settings = {"basic_auth_users": users}
 if known["authority"]:
     settings["tls_server_config"] = {"cert_file": CERTIFICATE, "key_file": CERTIFICATE}

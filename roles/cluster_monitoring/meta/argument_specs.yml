@@ -52,8 +52,9 @@ argument_specs:
             type: str
       cluster_monitoring_alerts_to:
         description: >-
-          Where alerts go, either an email address or a URL that accepts Alertmanager webhooks. If it is empty, alerts are only shown on Prometheus' pages.
-        type: str
+          Where alerts go: email addresses, a URL that accepts Alertmanager webhooks, or a list of both. If it is empty, alerts are only shown on
+          Prometheus' pages.
+        type: raw
         default: ""
       cluster_monitoring_mail_server:
         description: The mail server for alerts, as C(HOST:PORT).
@@ -66,6 +67,10 @@ argument_specs:
         description: Any other receiver of alerts, in the format of Alertmanager's C(receivers), for example with C(slack_configs).
         type: dict
         default: {}
+      cluster_monitoring_test_alert:
+        description: Whether the playbook C(monitoring) sends a test alert. The run fails if the alert is not delivered.
+        type: bool
+        default: false
       cluster_monitoring_port:
         description: The port of Prometheus, with the page of graphs.
         type: int
@@ -79,9 +84,7 @@ argument_specs:
         type: int
         default: 9093
       cluster_monitoring_machine_port:
-        description: >-
-          The port where C(prometheus-node-exporter) serves each machine's metrics. To change it, also change
-          C(/etc/default/prometheus-node-exporter).
+        description: The port of each machine's node exporter. A node exporter that already listens there is used.
         type: int
         default: 9100
       cluster_monitoring_data_dir:
@@ -97,7 +100,7 @@ argument_specs:
         type: str
         default: 15s
       cluster_monitoring_health_timeout:
-        description: Seconds to wait until Prometheus is ready.
+        description: Seconds to wait for the services, and for the delivery of a test alert.
         type: int
         default: 60
   install:
@@ -113,8 +116,8 @@ argument_specs:
     description: Restarts only daemons that run with old settings.
     options: *options
   health:
-    short_description: Wait until Prometheus is ready
-    description: Queries Prometheus.
+    short_description: Wait until the monitoring services are ready
+    description: Checks each unit, and queries Prometheus.
     options: *options
   restart:
     short_description: Restart the monitoring services with their current settings and programs
@@ -122,7 +125,7 @@ argument_specs:
     options: *options
   machine:
     short_description: Expose a machine's metrics to Prometheus
-    description: Installs and starts C(prometheus-node-exporter), on any machine of the cluster.
+    description: Installs and starts C(prometheus-node-exporter), unless the machine already has a node exporter.
     options: *options
   uninstall:
     short_description: Remove monitoring from the machine

@@ -1,7 +1,7 @@
 ---
 - name: Check whether Prometheus is already installed
   aurora.cluster.deb_packages:
-    packages: "{{ [cluster_monitoring_package_name] + cluster_monitoring_package_dependencies }}"
+    packages: "{{ [cluster_monitoring_package_name] + __cluster_monitoring_dependencies }}"
   check_mode: true
   changed_when: false
   register: __cluster_monitoring_seen
@@ -12,6 +12,7 @@
     tasks_from: install
   vars:
     _common_component: cluster_monitoring
+    _common_package_dependencies: "{{ __cluster_monitoring_dependencies }}"
 
 # They would take the ports at the next boot.
 - name: Disable the units shipped with the packages

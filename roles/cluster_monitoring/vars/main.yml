@@ -19,7 +19,9 @@ __cluster_monitoring_about:
     __cluster_monitoring_directory ~ '/consoles/cluster.html': {'content': lookup('ansible.builtin.template', 'cluster.html.j2')}
       | combine(__cluster_monitoring_rights)} }}"
 __cluster_monitoring_directory: /etc/cluster-monitoring
-__cluster_monitoring_mark: /var/lib/aurora-cluster-node-exporter
+__cluster_monitoring_drop_in: /etc/systemd/system/prometheus-node-exporter.service.d/aurora-cluster.conf
+__cluster_monitoring_data_directories: "{{ hostvars | aurora.cluster.machine_directories(groups, inventory_hostname)
+  + ([cluster_monitoring_data_dir] if 'cluster_monitoring' in group_names else []) }}"
 __cluster_monitoring_rights: {owner: root, group: root, mode: "0644"}
 # Debian's own units of these packages. A machine on which they run already keeps them.
 __cluster_monitoring_debian_units: [prometheus.service, prometheus-alertmanager.service]
@@ -116,7 +118,11 @@ __cluster_monitoring_ways: "{{ 'cluster_monitoring_alerts_to' | aurora.cluster._
   'cluster_monitoring_receiver' | aurora.cluster._read) }}"
 
 __cluster_monitoring_programs: "{{ cluster_monitoring_install_method | aurora.cluster.programs(cluster_monitoring_package_name,
-  cluster_monitoring_package_version, cluster_monitoring_package_dependencies) }}"
+  cluster_monitoring_package_version, __cluster_monitoring_dependencies) }}"
+# The entry point machine installs the node exporter, because a machine may have another one. web_config.py needs bcrypt.
+__cluster_monitoring_dependencies: "{{ cluster_monitoring_package_dependencies | reject('match', __cluster_monitoring_node_exporter) | list
+  + (['python3-bcrypt'] if cluster_monitoring_install_method == 'package' or _common_secured else []) }}"
+__cluster_monitoring_node_exporter: prometheus-node-exporter($|[=/])
 __cluster_monitoring_service_section:
   NoNewPrivileges: "yes"
   PrivateTmp: "yes"
@@ -129,6 +135,8 @@ __cluster_monitoring_graphs:
     lines:
       - {name: running, query: sum(master_tasks_running)}
       - {name: waiting for an agent, query: sum(task_store_PENDING)}
+      - {name: delayed after a crash, query: sum(task_store_THROTTLED)}
+      - {name: recently lost, query: sum(task_store_LOST)}
   - title: Mesos agents
     lines:
       - {name: active, query: sum(master_slaves_active)}
@@ -150,7 +158,7 @@ __cluster_monitoring_graphs:
   - title: Disk in use
     unit: share
     lines:
-      - query: topk(8, max by (machine) (1 - node_filesystem_avail_bytes{fstype!~"tmpfs|ramfs|squashfs"} / node_filesystem_size_bytes))
+      - query: topk(8, max by (machine) (1 - node_filesystem_avail_bytes{fstype!~"tmpfs|ramfs|squashfs|erofs|udf"} / node_filesystem_size_bytes))
   - title: Heap of the Aurora schedulers
     unit: share
     lines:

@@ -43,7 +43,7 @@ def test_the_search_finds_the_units_of_all_roles():
 @pytest.mark.parametrize(("component", "unit"), UNITS)
 def test_every_unit_of_a_role_is_checked(machine, component, unit):
     assert running.deployed_units([component]) == []
-    (machine / unit).write_bytes(look.OURS + b"\n")
+    (machine / unit).write_text("# Written by Ansible; a change by hand is undone by the next run.\n")
     assert running.deployed_units([component]) == [unit], "name the unit on the component's card in _components.py"
 
 

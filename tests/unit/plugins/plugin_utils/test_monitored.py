@@ -2,8 +2,12 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.plugin_utils._monitored import monitored_on, targets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._monitored import monitored_on, targets, without_agents
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_of_plays import hosts_to_verify
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.node_exporters import find_node_exporters
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.machines import check_taken_ports
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.ports import wanted_ports
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 from clusters import cluster
 
 
@@ -57,3 +61,47 @@ def test_the_machine_with_the_monitoring_is_recognised():
         "os": "x",
     }
     assert monitored_on(hosts, groups) == ["devtools1"]
+
+
+def test_monitoring_is_recognised_before_a_cluster_has_secrets():
+    hosts, groups = cluster()
+    hosts["devtools1"]["_common_machine"] = {"listening": [{"unit": "cluster-prometheus.service"}]}
+    hosts["zookeeper1"]["_common_machine"] = {"listening": [{"unit": "cluster-exporter.service"}]}
+    assert monitored_on(hosts, groups) == ["devtools1"]
+
+
+def test_a_removed_agent_is_no_target():
+    hosts, groups = cluster(mesos_slave=2)
+    groups["mesos_slave"].append("zookeeper1")
+    kept = without_agents(targets(groups, hosts, "devtools1", False), ["mesos-slave2", "zookeeper1"], groups)
+    groups["mesos_slave"] = ["mesos-slave1"]
+    groups["aurora_cluster"].remove("mesos-slave2")
+    assert kept == targets(groups, hosts, "devtools1", False)
+
+
+@pytest.mark.parametrize(
+    ("command", "unit", "state"),
+    [
+        ("prometheus-node", "prometheus-node-exporter.service", None),
+        ("node_exporter", "docker-1.scope", "theirs"),
+        ("python3", "node-exporter.service", "theirs"),
+        ("nginx", "nginx.service", "missing"),
+    ],
+)
+def test_only_a_node_exporter_may_have_the_port(command, unit, state):
+    hosts, groups = cluster(cluster_monitoring=1)
+    listening = [{"port": 9100, "command": command, "unit": unit, "pid": 1}]
+    hosts["zookeeper1"]["_common_machine"] = {"listening": listening}
+    found = find_node_exporters(hosts, groups, list(hosts))
+    assert [name for name, machines in found.items() if machines] == ([state] if state else [])
+    problems = Problems(hosts)
+    check_taken_ports("zookeeper1", hosts, groups, {"cluster_monitoring_machine_port": 9100}, listening, problems)
+    assert bool(problems.lines()) == (state == "missing")
+
+
+def test_the_units_are_checked_unless_the_run_changed_nothing():
+    hosts, groups = cluster(cluster_monitoring=1)
+    assert hosts_to_verify(hosts, groups, ["mesos_slave"]) == ["mesos-slave1"]
+    assert sorted(hosts_to_verify(hosts, groups, ["cluster_monitoring"])) == sorted(hosts)
+    hosts["zookeeper1"]["__aurora_cluster_locks"] = False
+    assert hosts_to_verify(hosts, groups, ["mesos_slave"]) == "all:!all"
