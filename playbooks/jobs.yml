@@ -28,6 +28,7 @@
   strategy: ansible.builtin.linear
   become: true # the login for the schedulers of a secured cluster is root's
   vars:
+    __scheduler: "{{ groups['aurora_scheduler'] | default([]) | first | default(inventory_hostname) }}"
     __cluster: "{{ devtools_cluster_name | default(groups['aurora_scheduler'] | default([]) | map('extract', hostvars, 'aurora_scheduler_cluster_name')
       | select('defined') | first | default(groups | aurora.cluster.cluster_name(hostvars))) }}"
   tasks:
@@ -42,9 +43,8 @@
         bind: "{{ 'jobs_bind' | aurora.cluster._read }}"
         environment: "{{ 'jobs_environment' | aurora.cluster._read }}"
         limits: # only these two: the other options may use the role's variables
-          max_tasks_per_job: "{{ (hostvars | aurora.cluster.setting(groups, 'aurora_scheduler_options')).max_tasks_per_job | default(omit) }}"
-          max_update_instance_failures: "{{ (hostvars | aurora.cluster.setting(groups, 'aurora_scheduler_options')).max_update_instance_failures
-            | default(omit) }}"
+          max_tasks_per_job: "{{ hostvars[__scheduler].aurora_scheduler_options.max_tasks_per_job | default(omit) }}"
+          max_update_instance_failures: "{{ hostvars[__scheduler].aurora_scheduler_options.max_update_instance_failures | default(omit) }}"
         only: "{{ 'jobs_only' | aurora.cluster._read or [] }}"
         remove: "{{ 'jobs_remove' | aurora.cluster._read }}"
         at_once: "{{ 'jobs_at_once' | aurora.cluster._read }}"
