@@ -53,7 +53,9 @@ options:
     elements: str
     default: []
   remove:
-    description: Kill jobs under these keys if no file defines them. By default, no jobs are killed.
+    description:
+      - Kill jobs under these keys if no file defines them. By default, no jobs are killed.
+      - Jobs are killed only when the selected jobs of the files run or have finished, and none has failed or is refused.
     type: list
     elements: str
     default: []
@@ -141,6 +143,10 @@ plan:
     change:
       description: The lines that differ, with C(-) and C(+).
       type: str
+    failed:
+      description: Whether a job that ends has already run with these settings, and failed.
+      type: bool
+      version_added: 1.0.0
     file:
       description: The file that defines it.
       type: str
@@ -155,7 +161,7 @@ notes:
   elements: str
   version_added: 1.0.0
 differs:
-  description: Whether the plan had jobs or quotas to create, update or remove, or refused ones.
+  description: Whether the plan had jobs or quotas to create, update or remove, refused ones, or failed jobs.
   returned: success
   type: bool
 results:

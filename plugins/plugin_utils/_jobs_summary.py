@@ -38,7 +38,8 @@ def plan_lines(rows: list[dict], about: dict) -> list[str]:
 
 def progress_line(steps: dict[str, dict]) -> str:
     """Return '3 of 7 done; service www-data/prod/web: 1 of 2 tasks run'."""
-    going = [f"{step}: {at['said']}" for step, at in steps.items() if at["status"] == "going"]
+    shown = {step: at for step, at in steps.items() if at["status"] == "going" or at["said"].startswith("waiting")}
+    going = [f"{step}: {at['said']}" for step, at in shown.items()]
     done = sum(at["status"] in ("done", "failed") for at in steps.values())
     more = [f"{len(going) - 3} more"] if len(going) > 3 else []
     return "; ".join([f"{done} of {len(steps)} done", *going[:3], *more])

@@ -30,6 +30,8 @@ def set_on_agents(**variables):
     [
         ("update_machines_security_only", "update_machines_security"),
         ("jobs_onyl", "jobs_only"),
+        ("job_only", "jobs_only"),
+        ("rest_data", "reset_data"),
         ("JOBS_ONLY", "jobs_only"),
         ("restore_only_components", "restore_components"),
         ("reset_all_data", "reset_data"),

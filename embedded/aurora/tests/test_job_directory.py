@@ -9,6 +9,7 @@ import threading
 from types import SimpleNamespace
 
 import pytest
+from ansible.parsing.vault import VaultLib, VaultSecret
 from aurora.scheduler import flags, security
 from conftest import REPO, words
 from test_commands import World
@@ -122,3 +123,44 @@ def test_nothing_changes_with_an_error_in_one_file(play, world):
         code,
         f"Nothing has been changed. {play.directory.parent}/nowhere not found on the controller." in said,
     ) == (2, True)
+
+
+def test_secrets_are_hidden_and_an_old_plan_does_not_stay(play, tmp_path):
+    def write_secrets(word):
+        (tmp_path / "vault.yml").write_bytes(vault.encrypt(f"kept: in-file-{word}\n"))
+        inline = json.dumps(vault.encrypt(f"inline-{word}").decode())
+        (tmp_path / "bind.yml").write_text(
+            f"jobs_bind: {{a: '{{{{ kept }}}}', b: !vault {inline}, token: named-{word}, version: '{{{{ v }}}}'}}"
+        )
+
+    vault = VaultLib([("default", VaultSecret(b"password"))])
+    (tmp_path / "password").write_text("password")
+    options = ("--vault-password-file=password", "-e", "@vault.yml", "-e", "@bind.yml")
+    text = JOB.format(name="web", seconds="{{a}} {{b}} {{token}}", cluster="example")
+    (play.directory / "web.aurora").write_text(text)
+    write_secrets("s3cret")
+    code, said = play(*options, v="1.0")
+    assert code == 0, said
+    for word, old in (("s3cret", '"sleep (secret) (secret) (secret) # 1.0"'), ("s3cret-2", '"cmdline": (secret)')):
+        write_secrets(word)
+        code, said = play(*options, "--check", "-v", v="1.1", jobs_plan_file="plan.json")
+        assert (code, old in said, "(secret) (secret) (secret) # 1.1" in said) == (0, True, True), said
+        assert "s3cret" not in said + (tmp_path / "plan.json").read_text()
+    assert (tmp_path / "plan.json").stat().st_mode & 0o777 == 0o600
+    (play.directory / "web.aurora").write_text(text.replace("instances=2", "instances='{{token}}'"))
+    code, said = play(*options, v="1.1", jobs_plan_file="plan.json")
+    assert (code, "(secret)" in said, "s3cret" in said, (tmp_path / "plan.json").exists()) == (2, True, False, False), (
+        said
+    )
+    code, said = play(jobs_plan_file="out/plan.json")
+    assert (code, "jobs_plan_file: cannot write out/plan.json" in said) == (2, True), said
+
+
+def test_a_failed_job_fails_the_next_run_too(play, world):
+    world.fate = lambda _task: "TASK_FAILED"
+    (play.directory / "a.aurora").write_text(
+        JOB.format(name="a", seconds=1, cluster="example").replace("Service", "Job")
+    )
+    for expected in ("2 of 2 instances failed", "Nothing has been changed. These jobs have failed"):
+        code, said = play()
+        assert (code, expected in said) == (2, True), said

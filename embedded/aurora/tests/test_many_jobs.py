@@ -45,8 +45,9 @@ def many(run, config, tmp_path, monkeypatch):  # noqa: F811
             """{key: (state, why)}"""
             read = self.read()
             assert read["errors"] == []
-            rows, steps = plan.Cluster("example").plan(read, self.only, self.remove)
-            self.kept, self.rows = {"cluster": "example", "steps": steps}, rows
+            cluster = plan.Cluster("example")
+            rows, steps = cluster.plan(read, self.only, self.remove)
+            self.kept, self.rows = {"cluster": "example", "steps": steps, "guard": cluster.guard}, rows
             return {row.key: (row.state, row.why) for row in rows}
 
         def states(self):

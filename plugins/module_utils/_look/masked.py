@@ -27,6 +27,10 @@ def _shown(name: str, value: str) -> str:
     return HIDDEN if SECRET.search(f"{name}={open_url.replace(f'://{HIDDEN}@', '://')}") else open_url
 
 
+def is_secret(name: str, value: str) -> bool:
+    return _shown(name, value) != value
+
+
 def _flags(value: str) -> str:
     """Return the flags of a command with their secrets hidden. The word after a flag without = may be its value."""
     found, before = [], ""

@@ -11,7 +11,7 @@ from ansible import context
 from ansible.parsing.dataloader import DataLoader
 from ansible.utils.vars import load_extra_vars
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import COLLECTION, Known
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import misspelt
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import misspelt, slips
 
 
 @functools.cache
@@ -41,8 +41,10 @@ def _find_meant(name: str, known: Known) -> str | None:
     """Return the option that differs from a name only by a typo, by case, by hyphens, by one more word, or by the order of words."""
     tidy = name.lower().replace("-", "_")
     options = list_options(known)
-    if not (prefix := find_prefix(tidy)):
-        return None
+    if not (prefix := find_prefix(tidy)):  # job_only: the slip is in the playbook's name
+        rest = tidy.partition("_")[2]
+        alike = (option for option in options if rest and option.partition("_")[2] == rest)
+        return next((option for option in alike if slips(tidy, option) == 1), None)
     words = set(tidy.split("_"))
     similar = (
         option
@@ -59,7 +61,7 @@ def _is_meant_for_this_run(name: str) -> bool:
     called = [Path(path).name.removesuffix(".yml").rpartition(".")[2] for path in context.CLIARGS.get("args") or ()]
     return (
         prefix.count("_") > 1
-        or any(f"{stem}_".startswith(prefix) for stem in called)
+        or any(prefix and f"{stem}_".startswith(prefix) for stem in called)
         or name in load_extra_vars(DataLoader())
     )
 

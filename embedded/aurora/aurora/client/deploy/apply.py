@@ -13,10 +13,11 @@ from typing import Any
 
 from ...common.states import TERMINAL
 from ..client import Api, words
-from ..commands.command import ACTIVE, instance_of, last_event
+from ..commands.command import ACTIVE, instance_of, last_event, spans
 from ..commands.updates import CLIENT_ID, ENDS, PAUSED
 from ..exit_codes import NETWORK, TIMEOUT, Exit
 from ..job_files import same
+from . import health
 from .plan import by_job, finish, key_of, path_of, refusal, write
 
 WAITING, GOING, DONE, FAILED, LEFT_OUT = "waiting", "going", "done", "failed", "left out"
@@ -66,6 +67,7 @@ class Carrier:
 
     def __init__(self, plan: Plain, progress: dict[str, Plain], given: Plain) -> None:
         self.steps, self.given, self.api = plan["steps"], given, Api(plan["cluster"])
+        self.guard = plan["guard"]
         self.progress = {name: progress.get(name, {"status": WAITING, "said": ""}) for name in self.steps}
 
     def named(self, status: str) -> list[str]:
@@ -146,19 +148,24 @@ class Carrier:
 
     # --- watching ----------------------------------------------------------------------------------------------------
 
+    def fetch_tasks(self, keys: list[str]) -> dict[str, list[Plain]]:
+        """Return the tasks of these jobs, without the tasks of earlier jobs with the same keys."""
+        old = {task for step in self.steps.values() for task in step.get("old", [])}
+        query, found = {"jobKeys": [*map(key_of, keys)]}, {key: list[Plain]() for key in keys}
+        for task in self.api.call("getTasksWithoutConfigs", query=query).get("tasks", []) if keys else []:
+            if task["assignedTask"]["taskId"] not in old:
+                found.setdefault(path_of(task["assignedTask"]["task"]["job"]), []).append(task)
+        return found
+
     def watch(self) -> None:
         """Look how far the steps are that were begun."""
         if not (going := self.named(GOING)):
             return
         updates = [name for name in going if "update" in self.progress[name]]
-        keys = [key_of(self.steps[name]["key"]) for name in going]
-        found = dict[str, list[Plain]]()
-        for task in self.api.call("getTasksWithoutConfigs", query={"jobKeys": keys}).get("tasks", []):
-            found.setdefault(path_of(task["assignedTask"]["task"]["job"]), []).append(task)
+        found = self.fetch_tasks([self.steps[name]["key"] for name in going])
         for name in going:
             step = self.steps[name]
-            old = {*step.get("old", [])}
-            tasks = [task for task in found.get(step["key"], []) if task["assignedTask"]["taskId"] not in old]
+            tasks = found[step["key"]]
             mine = by_job(tasks).get(step["key"], {})
             if step["state"] == "remove":
                 left = [i for i, task in mine.items() if task["status"] in ACTIVE]
@@ -174,9 +181,29 @@ class Carrier:
             at = self.progress[name]
             failed = at["status"] == FAILED and step["state"] != "remove"
             if failed and (failure := find_failure(tasks, at.get("began", 0))):
-                at["said"] = join_reasons(at["said"], describe_failure(failure))
-                if host := failure["assignedTask"].get("slaveHost"):
-                    at["task"] = {"host": host, "id": failure["assignedTask"]["taskId"]}
+                self.add_failure(name, failure)
+            elif at["status"] == DONE and step["state"] != "remove":
+                at["known"] = [task["assignedTask"]["taskId"] for task in tasks if task["status"] == "FAILED"]
+
+    def add_failure(self, name: str, failure: Plain) -> None:
+        at = self.progress[name]
+        at["said"] = join_reasons(at["said"], describe_failure(failure))
+        if host := failure["assignedTask"].get("slaveHost"):
+            at["task"] = {"host": host, "id": failure["assignedTask"]["taskId"]}
+
+    def watch_done(self) -> None:
+        """Fail the steps whose tasks have failed since the step was done."""
+        names = [name for name in self.named(DONE) if "known" in self.progress[name]]
+        found = self.fetch_tasks([self.steps[name]["key"] for name in names])
+        for name in names:
+            at, key = self.progress[name], self.steps[name]["key"]
+            tasks = found[key]
+            if self.steps[name]["kind"] == "job":  # it may use its max_task_failures
+                tasks = [*by_job(tasks).get(key, {}).values()]
+            new = [t for t in tasks if t["status"] == "FAILED" and t["assignedTask"]["taskId"] not in at["known"]]
+            if failure := find_failure([t for t in new if "changed" not in at or instance_of(t) in at["changed"]], 0):
+                self.mark(name, FAILED, "failed after it had started")
+                self.add_failure(name, failure)
 
     def watch_new(self, name: str, tasks: dict[int, Plain]) -> None:
         """A new job is done when all its tasks have run for a moment, or have finished."""
@@ -214,6 +241,9 @@ class Carrier:
         self.progress[name]["began"] = details["update"]["summary"]["state"].get("createdTimestampMs", 0)
         if status == "ROLLED_FORWARD":
             said = f"updated, {len(changed)} instance{'s' * (len(changed) != 1)}"
+            if failed := {event["instanceId"] for event in events} - changed:
+                said += f"; instances {spans(failed)} FAILED, which update_config allows"
+            self.progress[name]["changed"] = sorted(changed)
             if key == self.steps[name].get(
                 "update"
             ):  # an earlier run's update may have had another number of instances
@@ -239,9 +269,9 @@ class Carrier:
         limit = self.given["timeout"] + settings.get("minWaitInInstanceRunningMs", 0) / 1000
         moved = max(other["since"] for other in self.progress.values() if "since" in other)
         if time.time() - moved > limit:
-            self.mark(
-                name, FAILED, join_reasons(f"no progress for {limit:.0f} s ({at['said']})", self.reasons(name, tasks))
-            )
+            still = "The update is still open: `aurora update abort` ends it" if "update" in at else ""
+            said = f"no progress for {limit:.0f} s ({at['said']})"
+            self.mark(name, FAILED, join_reasons(said, self.reasons(name, tasks), still))
 
     def reasons(self, name: str, tasks: dict[int, Plain]) -> str:
         """Return why tasks wait, as the scheduler says it, or else what became of them."""
@@ -250,11 +280,45 @@ class Carrier:
         pending = "; ".join(sorted({row["reason"] for row in found if row.get("reason")}))
         return f"PENDING: {pending}" if pending else trouble(tasks)
 
+    # --- removals ----------------------------------------------------------------------------------------------------
+
+    def find_unhealthy(self) -> str:
+        """Return the first job of the files that neither runs nor has finished, with the reason."""
+        for key, tasks in self.fetch_tasks([*self.guard["jobs"]]).items():
+            job, known = self.guard["jobs"][key], {task["assignedTask"]["taskId"]: task for task in tasks}
+            counted = ACTIVE if job["kind"] == "service" else (*ACTIVE, "FINISHED", "FAILED")
+            latest = by_job([task for task in tasks if task["status"] in counted]).get(key, {})
+            mine = {i: task for i, task in latest.items() if i < job["count"]}
+            if len(mine) < (job["count"] if job["kind"] == "service" else 1):
+                return f"{key} has {len(mine)} of {job['count']} instances"
+            if why := health.describe_job(mine, known, time.time(), STEADY):
+                return f"{key} is not healthy: {why}"
+        return ""
+
+    def may_remove(self) -> bool:
+        """Return whether removals may begin: an old job may be the only working copy. Leave them out after a failure."""
+        removals = [name for name, step in self.steps.items() if step["state"] == "remove"]
+        if any(self.progress[name]["status"] != WAITING for name in removals):
+            return True
+        why = self.guard["obstacle"] or next((f"{self.steps[n]['key']} has failed" for n in self.named(FAILED)), "")
+        if not why:
+            if not (why := self.find_unhealthy()):
+                return True
+            first = self.progress[removals[0]]
+            if time.time() - first.setdefault("held", time.time()) <= self.given["timeout"]:
+                first["said"] = f"waiting, because {why}"
+                return False
+        for name in self.named(WAITING):  # also the lower quotas, which count on the removals
+            self.mark(name, LEFT_OUT, f"nothing is removed, because {why}")
+        return False
+
     # --- the whole ---------------------------------------------------------------------------------------------------
 
     def turn(self, end: float) -> bool:
         """Begin what may begin, and look at what was begun. Return whether something is left to do."""
         self.watch()
+        if not self.named(GOING):
+            self.watch_done()
         if self.named(FAILED) and not self.given["keep_going"]:
             for name in self.named(WAITING):
                 self.mark(name, LEFT_OUT, "an earlier job failed")
@@ -262,6 +326,8 @@ class Carrier:
         if not left:
             return False
         now = min(turn_of(self.steps[name], self.progress[name]) for name in left)
+        if now == ORDER["remove"] and not self.may_remove():
+            return True
         for name in self.named(WAITING):
             rolling = self.steps[name]["state"] == "update" and self.steps[name]["kind"] == "service"
             if turn_of(self.steps[name], self.progress[name]) != now or (

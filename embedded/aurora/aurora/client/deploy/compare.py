@@ -32,6 +32,7 @@ class Seen(NamedTuple):
     crons: dict[str, Config]
     updates: dict[str, Config]  # those under way: {"user", "config", "key"}
     ending: set[str]  # jobs of which all tasks are being killed
+    troubles: dict[str, str]  # which active instances of a job are not healthy
 
 
 class Row(NamedTuple):
@@ -42,12 +43,15 @@ class Row(NamedTuple):
     state: str
     why: str = ""
     change: str = ""
+    failed: bool = False  # a job that ends has run with these settings, and failed
 
 
 def frozen(value: Any) -> Hashable:
     """Return a value in which neither the order of sets matters nor whether something is empty or left out."""
     if isinstance(value, dict):
-        parts = ((name, frozen(item)) for name, item in value.items())
+        # Docker's parameters are a list: of two with the same name, the last one wins.
+        ordered = {"parameters": [*enumerate(map(frozen, value["parameters"]))]} if value.get("parameters") else {}
+        parts = ((name, frozen(item)) for name, item in (value | ordered).items())
         return frozenset((name, part) for name, part in parts if part not in (None, frozenset()))
     return frozenset(map(frozen, value)) if isinstance(value, list) else value
 
@@ -111,16 +115,21 @@ def job(key: str, wanted: Wanted, seen: Seen) -> Row:
         if kind == "job" and ended and all(frozen(config) == new for config in ended):
             failed = any(i < count for i in seen.failed.get(key, ()))
             fewer = f" with {len(ended)} of the {count} instances" if len(ended) < count else ""
-            return Row(key, kind, SAME, ("already ran and failed" if failed else "already finished") + fewer)
+            why = "already ran and failed" if failed else "already finished"
+            return Row(key, kind, SAME, why + fewer, failed=failed)
         return Row(key, kind, CREATE, "previously ran with different settings" if ended else "")
     more, less = {*range(count)} - {*running}, {i for i in running if i >= count}
     if kind == "job":
         if outdated := {i: config for i, config in running.items() if frozen(config) != new}:
             why = "already running with different settings, but only services can be updated. Wait for the job to finish, or kill it"
+            if any(config.get("isService") for config in outdated.values()):
+                why = "already running as a service: kill it with `aurora job killall` first"
             return Row(key, kind, REFUSED, why, differences(outdated, wanted.config))
-        return Row(key, kind, SAME)
+        if lost := {i for i in more & seen.failed.get(key, set()) if frozen(seen.ended[key][i]) == new}:
+            return Row(key, kind, SAME, f"instances {spans(lost)} already ran and failed", failed=True)
+        return Row(key, kind, SAME, seen.troubles.get(key, ""))
     if not (outdated or more or less):
-        return Row(key, kind, SAME)
+        return Row(key, kind, SAME, seen.troubles.get(key, ""))
     said = {"add": more, "remove": less, "update": outdated}
     why = "; ".join(f"{verb} instances {spans(group)}" for verb, group in said.items() if group)
     return Row(key, kind, UPDATE, why, differences(outdated, wanted.config))
@@ -134,8 +143,13 @@ def differences(old: dict[int, Config], new: Config) -> str:
     return "\n".join(known)
 
 
-def plan(wanted: dict[str, Wanted], seen: Seen, only: list[str], remove: list[str], unread: list[str]) -> list[Row]:
-    """Return a row for each job of the files, and for each that the cluster has besides. unread are patterns for JSON jobs."""
+def plan(
+    wanted: dict[str, Wanted], seen: Seen, only: list[str], remove: list[str], unread: list[str], doubt: str = ""
+) -> list[Row]:
+    """Return a row for each job of the files, and for each that the cluster has besides.
+
+    unread are patterns for JSON jobs. doubt says why the files may have lost jobs by mistake.
+    """
     rows = []
     for key, one in sorted(wanted.items()):
         kind = kind_of(one.description)
@@ -150,6 +164,8 @@ def plan(wanted: dict[str, Wanted], seen: Seen, only: list[str], remove: list[st
                 kind = "service"
             if within(key, unread):
                 rows.append(Row(key, kind, LEFT, "may be in a JSON file that was not read"))
+            elif within(key, remove) and doubt:
+                rows.append(Row(key, kind, REFUSED, f"cannot be removed: {doubt}"))
             elif within(key, remove) and key in seen.updates:
                 rows.append(Row(key, kind, REFUSED, f"cannot be removed: {describe_lock(seen.updates[key])}"))
             else:

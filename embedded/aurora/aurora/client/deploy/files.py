@@ -42,6 +42,8 @@ class Files:
         self.notes: list[str] = []
         self.unreadable: dict[str, str] = {}  # file -> why it cannot be read by itself
         self.clusters = collections.Counter[str]()  # the number of jobs for each, selected or not
+        self.cluster_files: dict[str, str] = {}  # cluster -> the first file with a job for it
+        self.unselected_quotas: set[str] = set()
         self.included: set[str] = set()
         self.without_jobs: list[str] = []
         self.shared_notes: dict[str, list[str]] = {}  # note -> the files that it is about
@@ -70,7 +72,11 @@ class Files:
         self.errors += found["errors"]
         self.notes += found["notes"]
         self.clusters.update(found["clusters"])
+        self.cluster_files = dict.fromkeys(found["clusters"], path) | self.cluster_files
         for role, amounts in found["quotas"]:
+            if amounts is None:
+                self.unselected_quotas.add(role)
+                continue
             self.keep(self.quotas, role, {"file": path, "amounts": amounts}, "amounts", f"the quota for {role}")
         for key, job in found["jobs"]:
             self.keep(self.jobs, key, {**job, "file": path}, "data", f"{self.request.cluster}/{key}")
@@ -142,7 +148,16 @@ class Files:
         texts = {name: [*dict.fromkeys(map(self.shorten_paths, found))] for name, found in texts.items()}
         for item in (*self.jobs.values(), *self.quotas.values()):
             item["file"] = self.shorten_paths(item["file"])
-        return {"jobs": self.jobs, "quotas": self.quotas, "others": others, "unread": self.unread, **texts}
+        return {
+            "jobs": self.jobs,
+            "quotas": self.quotas,
+            "others": others,
+            "unread": self.unread,
+            "without_jobs": [*map(self.shorten_paths, idle)],
+            "cluster_files": {name: self.shorten_paths(path) for name, path in self.cluster_files.items()},
+            "unselected_quotas": sorted(self.unselected_quotas),
+            **texts,
+        }
 
     def shorten_paths(self, text: str) -> str:
         """Return a text with paths from the top directory. Bytes that are not UTF-8 become escapes, which Ansible can pass on."""

@@ -90,7 +90,9 @@ def collect(path: str, request: Request, found: Plain) -> None:
             pairs = (key.split("\0") for key in file.loadables)
             found["included"] = [os.path.join(start, os.path.dirname(by), name) for by, name in pairs if by]
             jobs, hooks, quotas = (file.environment.get(name) for name in ("jobs", "hooks", "quotas"))
-        found["without_jobs"] = jobs is None and quotas is None
+            if jobs is None and any(map(holds_jobs, file.environment.values())):  # `job = […]` beside quotas
+                found["without_jobs"] = True
+        found["without_jobs"] |= jobs is None and quotas is None
         named = config.named([] if jobs is None else config.list_jobs(jobs), request.bindings)
         found["quotas"], hooks = [*read_quotas(quotas or {}, request)], [*(hooks or [])]
     signal.alarm(0)  # a file may have thousands of jobs
@@ -104,6 +106,21 @@ def collect(path: str, request: Request, found: Plain) -> None:
                 found["errors"].append(str(error))
 
 
+def holds_jobs(value: Any) -> bool:
+    return isinstance(value, (list, tuple)) and any(isinstance(item, config.schema.Job) for item in value)
+
+
+def note_update_settings(data: Plain) -> Iterator[str]:
+    """Yield the settings of a service with which the playbook cannot finish an update by itself."""
+    given = data["update_config"]
+    if (given.get("update_strategy") or {}).get("autopause_after_batch"):
+        yield "autopause_after_batch: a run fails when an update pauses; continue with `aurora update resume`"
+    if given.get("pulse_interval_secs"):
+        yield "pulse_interval_secs: this playbook sends no pulses, so an update times out unless another program does"
+    if given["sla_aware"] and not data.get("sla_policy"):
+        yield "sla_aware=True without an sla_policy: the scheduler refuses updates with these settings"
+
+
 def complete_job(path: str, name: str, job: Any, hooks: list[Any]) -> Plain:
     with config.told(path):
         try:
@@ -113,19 +130,22 @@ def complete_job(path: str, name: str, job: Any, hooks: list[Any]) -> Plain:
                 describe.settings(made.data)
         except (config.ConfigError, describe.JobError) as error:
             raise config.ConfigError(f"{name}: {error}") from None
-    notes = describe.notes(made.data)
+    notes = [*describe.notes(made.data), *(note_update_settings(made.data) if made.data["service"] else ())]
     if made.hooks:
         notes.append("hooks are skipped; they only run with the `aurora job` and `aurora update` commands")
     return {"data": made.data, "ports": made.ports, "notes": notes}
 
 
-def read_quotas(quotas: Any, request: Request) -> Iterator[tuple[str, dict[str, float]]]:
-    """Yield each role and its quota. A file has quotas = {"www-data": Resources(cpu=4, ram=2*GB, disk=10*GB)}."""
+def read_quotas(quotas: Any, request: Request) -> Iterator[tuple[str, dict[str, float] | None]]:
+    """Yield each role and its quota, or None if it is not selected. A file has quotas = {"www-data": Resources(…)}."""
     if not isinstance(quotas, dict):
         raise config.ConfigError('quotas must have the form {"ROLE": Resources(cpu=…, ram=…, disk=…)}')
     for name, resources in quotas.items():
         cluster, _slash, role = str(name).strip().rpartition("/")
-        if cluster not in ("", request.cluster) or not request.selects(role):
+        if cluster not in ("", request.cluster):
+            continue
+        if not request.selects(role):
+            yield role, None
             continue
         if not role:
             raise config.ConfigError(f"quotas: {name!r} names no role")
@@ -136,4 +156,8 @@ def read_quotas(quotas: Any, request: Request) -> Iterator[tuple[str, dict[str, 
             raise config.ConfigError(f"quotas: {name} sets gpu, but Aurora does not support GPU quotas")
         if min(given["cpu"], given["ram"], given["disk"]) < 0:
             raise config.ConfigError(f"quotas: the amounts for {name} must not be negative")
+        for kind in ("ram", "disk"):
+            if 0 < given[kind] < MB:
+                small = f"{kind}={given[kind]} for {name} is less than 1 MB (the unit is bytes)"
+                raise config.ConfigError(f"quotas: {small}: did you mean {given[kind]}*MB?")
         yield role, {"numCpus": float(given["cpu"]), "ramMb": given["ram"] // MB, "diskMb": given["disk"] // MB}

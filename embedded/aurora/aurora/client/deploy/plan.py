@@ -9,6 +9,7 @@ import json
 import os
 import re
 import sys
+import time
 from pathlib import Path
 from typing import Any, NoReturn
 
@@ -20,7 +21,7 @@ from ..commands.quota import amounts
 from ..commands.updates import GOING
 from ..exit_codes import INTERRUPTED, Exit
 from ..job_files import describe, same
-from . import compare, quota_use, refusals
+from . import compare, health, quota_use, refusals
 from .scope import remove_cluster, within
 
 AT_ONCE = 8  # questions to the scheduler
@@ -59,6 +60,7 @@ class Cluster:
         self.name, self.api, self.limits = name, Api(name), refusals.DEFAULT_LIMITS | (limits or {})
         self.notes: list[str] = []
         self.quota_answers: dict[str, Plain] = {}
+        self.guard: Plain = {}  # what removals depend on
 
     def look(self, jobs: dict[str, Plain]) -> compare.Seen:
         """Return what the cluster has. Jobs are those of the files."""
@@ -67,11 +69,29 @@ class Cluster:
         crons = {
             path_of(job["key"]): job for job in self.api.call("getJobs").get("configs", []) if job.get("cronSchedule")
         }
-        once = [key_of(key) for key, job in jobs.items() if not job["data"]["service"] and key not in tasks]
+        once = [key_of(key) for key, job in jobs.items() if not job["data"]["service"] and key not in crons]
         query = {"jobKeys": once, "statuses": ["FINISHED", "FAILED"]}
         ended = by_job(self.api.call("getTasksStatus", query=query).get("tasks", []) if once else [])
         failed = {key: {i for i, task in mine.items() if task["status"] == "FAILED"} for key, mine in ended.items()}
-        return compare.Seen(configs(tasks), configs(ended), failed, crons, self.updates(jobs), ending)
+        troubles = self.find_troubles({key: mine for key, mine in tasks.items() if key in jobs})
+        return compare.Seen(configs(tasks), configs(ended), failed, crons, self.updates(jobs), ending, troubles)
+
+    def find_troubles(self, tasks: dict[str, dict[int, Plain]]) -> dict[str, str]:
+        now = time.time()
+        ids = [t["ancestorId"] for mine in tasks.values() for t in mine.values() if health.may_be_restarting(t, now)]
+        before = self.api.call("getTasksWithoutConfigs", query={"taskIds": ids}).get("tasks", []) if ids else []
+        known = {task["assignedTask"]["taskId"]: task for task in before}
+        return {key: health.describe_job(mine, known, now) for key, mine in tasks.items()}
+
+    def find_doubt(self, read: Plain) -> str:
+        """Return why a job that no file defines may be missing by mistake, or an empty string."""
+        for path in read["without_jobs"]:
+            return f"{path} does not define `jobs`. Restore or delete the file, or write `jobs = []` in it"
+        for name, path in read["cluster_files"].items():
+            if name != self.name and name not in clusters():
+                remedy = "Correct the name, add the cluster there, or leave the file out of jobs_from"
+                return f"{path} has jobs for cluster {name!r}, which is not in clusters.json. {remedy}"
+        return ""
 
     def updates(self, jobs: dict[str, Plain]) -> dict[str, Plain]:
         """Return the updates that are under way, with their configurations for the jobs of the files."""
@@ -149,8 +169,8 @@ class Cluster:
         with concurrent.futures.ThreadPoolExecutor(AT_ONCE) as pool:
             asked = [pool.submit(self.ask, job, tiers, running.get(key, [])) for key, job in jobs.items()]
             wanted = dict(zip(jobs, (one.result() for one in asked), strict=True))
-        rows, steps = {}, {}
-        for row in [*self.quotas(quotas), *compare.plan(wanted, seen, only, remove, read["unread"])]:
+        rows, steps, doubt = {}, {}, self.find_doubt(read)
+        for row in [*self.quotas(quotas), *compare.plan(wanted, seen, only, remove, read["unread"], doubt)]:
             step: Plain = {"kind": row.kind, "state": row.state, "key": row.key}
             if row.kind == "quota":
                 step["amounts"] = quotas[row.key]["amounts"]
@@ -161,13 +181,34 @@ class Cluster:
             if row.state in CHANGES:
                 steps[row.key] = step
         for key, why in self.check_quotas(steps, wanted, seen).items():
+            if "/" in key and (role := key.partition("/")[0]) in {*read["unselected_quotas"], *read["quotas"]} - {
+                *quotas
+            }:
+                why += f". jobs_only leaves out the quota in the files; jobs_only={role} includes it"
             rows[key] = rows[key]._replace(state=compare.REFUSED, why=why)
             del steps[key]
         self.list_old_tasks(steps)
+        self.guard_removals(rows, steps, wanted)
         unwanted = [key for key, row in rows.items() if "/" in key and key not in wanted and row.state != compare.LEFT]
         idle = [key for key in remove if not any(within(job, [key]) for job in unwanted)]
         self.notes += [f"jobs_remove: there is nothing to remove below {key}" for key in idle]
         return [*rows.values()], {f"{step['kind']} {key}": step for key, step in steps.items()}
+
+    def guard_removals(self, rows: dict[str, compare.Row], steps: Plain, wanted: dict[str, compare.Wanted]) -> None:
+        """Keep which jobs must be healthy before a removal, and say in the rows what rules removals out."""
+        if not (removed := [key for key, step in steps.items() if step["state"] == compare.REMOVE]):
+            return
+        ours = [row for key, row in rows.items() if key in wanted or row.kind == "quota"]
+        bad = (row for row in ours if row.failed or row.state == compare.REFUSED)
+        obstacle = next((f"{row.key} {'has failed' if row.failed else 'is refused'}" for row in bad), "")
+        jobs = {
+            row.key: {"kind": row.kind, "count": wanted[row.key].description["instanceCount"]}
+            for row in ours
+            if row.kind in ("service", "job") and not obstacle
+        }
+        self.guard = {"obstacle": obstacle, "jobs": jobs}
+        for key in removed if obstacle else ():
+            rows[key] = rows[key]._replace(why=f"{rows[key].why}, but it stays because {obstacle}")
 
     def make_call(self, row: compare.Row, wanted: compare.Wanted, data: Plain, seen: compare.Seen) -> Plain:
         """Return the arguments with which a job is created or updated."""
@@ -267,7 +308,7 @@ def main() -> None:
         return
     except (Exit, KeyboardInterrupt) as error:
         finish(error)
-    write(Path(given["keep"]), {"cluster": given["cluster"], "steps": steps})
+    write(Path(given["keep"]), {"cluster": given["cluster"], "steps": steps, "guard": cluster.guard})
     write(Path(f"{given['keep']}.read"), read)
     shown = []
     for row in rows:

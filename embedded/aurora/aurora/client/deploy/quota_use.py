@@ -5,13 +5,14 @@ The scheduler adds floating-point numbers and allows no rounding error: three ta
 So amounts are added here one by one too.
 """
 
+import collections
 import functools
 import operator
 from collections.abc import Iterable
 from typing import Any
 
 from ..commands.quota import UNITS, amounts
-from .compare import CREATE, REMOVE, UPDATE, Seen
+from .compare import CREATE, REMOVE, UPDATE, Seen, frozen
 
 Plain = dict[str, Any]
 Amounts = tuple[float, ...]
@@ -55,7 +56,7 @@ class Role:
 
     def __init__(self, name: str, seen: Seen, steps: dict[str, Plain], configs: dict[str, tuple[Plain, int]]) -> None:
         self.name, self.steps, self.configs = name, steps, configs
-        mine = f"{name}/"
+        mine, self.active = f"{name}/", seen.active
         self.tasks = {k: [*map(count_task, found.values())] for k, found in seen.active.items() if k.startswith(mine)}
         self.crons = {k: (c["taskConfig"], c["instanceCount"]) for k, c in seen.crons.items() if k.startswith(mine)}
         self.reserved = NOTHING  # by updates in progress, beyond their tasks
@@ -80,6 +81,19 @@ class Role:
         new, old = count_task(*self.configs[key]), self.count_job(key)
         return tuple(a - b if a - b > ROUNDING else 0 for a, b in zip(new, old, strict=True))
 
+    def count_during_update(self, key: str) -> Amounts:
+        """Return the role's use when an update begins. The scheduler multiplies for the instances that change, and adds the others."""
+        (config, instances), running = self.configs[key], self.active.get(key, {})
+        new = frozen(config)
+        kept = {i for i, old in running.items() if i < instances and frozen(old) == new}
+        if len(kept) == instances or not any(count_task(config)):
+            return NOTHING  # not checked
+        groups = collections.Counter(count_task(old) for i, old in running.items() if i not in kept)
+        before = add(tuple(n * count for n in task) for task, count in groups.items())
+        self.tasks[key], tasks = [count_task(config)] * len(kept), self.tasks.get(key, [])
+        others, self.tasks[key] = self.count_all(), tasks
+        return add([others, take_larger(before, count_task(config, instances - len(kept)))])
+
     def admit(self, keys: list[str], quota: Amounts) -> None:
         """Apply the steps that fit, and refuse the others. What a step frees is not yet free for the next of these."""
         used = self.count_all()
@@ -90,7 +104,10 @@ class Role:
                 old, old_instances = self.crons.get(key, ({}, 0))
                 pairs = zip(read_amounts(config), read_amounts(old), strict=True)
                 asked = tuple(a * instances - b * old_instances for a, b in pairs)
-            if any(asked) and (excess := describe_excess(add([used, asked]), quota)):
+            excess = describe_excess(add([used, asked]), quota) if any(asked) else ""
+            if "request" in self.steps[key] and "update" not in self.steps[key]:
+                excess = excess or describe_excess(self.count_during_update(key), quota)
+            if excess:
                 self.refused[key] = f"exceeds the quota of {self.name}: {excess}. Raise the quota in `quotas`"
                 continue
             is_new = self.steps[key]["state"] == CREATE and self.steps[key]["kind"] != "cron"
