@@ -89,7 +89,7 @@ class Cluster:
             return f"{path} does not define `jobs`. Restore or delete the file, or write `jobs = []` in it"
         for name, path in read["cluster_files"].items():
             if name != self.name and name not in clusters():
-                remedy = "Correct the name, add the cluster there, or leave the file out of jobs_from"
+                remedy = "Correct the name, or add the cluster to /root/.aurora/clusters.json on the devtools machines"
                 return f"{path} has jobs for cluster {name!r}, which is not in clusters.json. {remedy}"
         return ""
 
