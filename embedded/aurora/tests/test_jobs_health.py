@@ -81,10 +81,11 @@ def test_a_task_must_outlast_the_failed_task_that_it_replaces(aurora):
         "",
         service("old", cluster="Example"),
         service("new", cluster="exmaple"),
+        service("old", cluster="devcluster"),
         service("old").replace("jobs =", "job ="),
         service("old").replace("jobs =", "job =") + "quotas = {}\n",
     ],
-    ids=["empty", "case", "renamed", "job", "quotas"],
+    ids=["empty", "case", "renamed", "moved", "job", "quotas"],
 )
 def test_a_doubtful_file_removes_nothing(renamed, text):
     renamed.texts = {"a.aurora": text, "b.aurora": service("web")}
@@ -97,6 +98,11 @@ def test_a_doubtful_file_removes_nothing(renamed, text):
 def test_a_file_for_another_known_cluster_is_not_doubtful(renamed, monkeypatch):
     monkeypatch.setattr("aurora.client.deploy.plan.clusters", lambda: {"example": {}, "west": {}})
     renamed.texts = {"a.aurora": service("old", cluster="west"), "b.aurora": service("web")}
+    assert renamed.states() == {WEB: "create", OLD: "remove"}
+
+
+def test_jobs_of_an_unlisted_cluster_do_not_hold_back_other_removals(renamed):
+    renamed.texts = {"a.aurora": service("web", cluster="example2"), "b.aurora": service("web")}
     assert renamed.states() == {WEB: "create", OLD: "remove"}
 
 

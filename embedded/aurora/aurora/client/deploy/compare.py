@@ -3,7 +3,7 @@
 
 import difflib
 import json
-from collections.abc import Hashable
+from collections.abc import Callable, Hashable
 from typing import Any, NamedTuple
 
 from ..commands.command import spans
@@ -144,11 +144,16 @@ def differences(old: dict[int, Config], new: Config) -> str:
 
 
 def plan(
-    wanted: dict[str, Wanted], seen: Seen, only: list[str], remove: list[str], unread: list[str], doubt: str = ""
+    wanted: dict[str, Wanted],
+    seen: Seen,
+    only: list[str],
+    remove: list[str],
+    unread: list[str],
+    find_doubt: Callable[[str], str],
 ) -> list[Row]:
     """Return a row for each job of the files, and for each that the cluster has besides.
 
-    unread are patterns for JSON jobs. doubt says why the files may have lost jobs by mistake.
+    unread are patterns for JSON jobs. find_doubt says why the files may have lost a job by mistake.
     """
     rows = []
     for key, one in sorted(wanted.items()):
@@ -164,7 +169,7 @@ def plan(
                 kind = "service"
             if within(key, unread):
                 rows.append(Row(key, kind, LEFT, "may be in a JSON file that was not read"))
-            elif within(key, remove) and doubt:
+            elif within(key, remove) and (doubt := find_doubt(key)):
                 rows.append(Row(key, kind, REFUSED, f"cannot be removed: {doubt}"))
             elif within(key, remove) and key in seen.updates:
                 rows.append(Row(key, kind, REFUSED, f"cannot be removed: {describe_lock(seen.updates[key])}"))

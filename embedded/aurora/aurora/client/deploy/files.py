@@ -42,7 +42,7 @@ class Files:
         self.notes: list[str] = []
         self.unreadable: dict[str, str] = {}  # file -> why it cannot be read by itself
         self.clusters = collections.Counter[str]()  # the number of jobs for each, selected or not
-        self.cluster_files: dict[str, str] = {}  # cluster -> the first file with a job for it
+        self.elsewhere: dict[str, dict[str, str]] = {}  # another cluster -> its jobs -> their file
         self.unselected_quotas: set[str] = set()
         self.included: set[str] = set()
         self.without_jobs: list[str] = []
@@ -72,7 +72,9 @@ class Files:
         self.errors += found["errors"]
         self.notes += found["notes"]
         self.clusters.update(found["clusters"])
-        self.cluster_files = dict.fromkeys(found["clusters"], path) | self.cluster_files
+        for cluster, key in zip(found["clusters"], found["keys"], strict=True):
+            if cluster != self.request.cluster:
+                self.elsewhere.setdefault(cluster, {})[key] = self.shorten_paths(path)
         for role, amounts in found["quotas"]:
             if amounts is None:
                 self.unselected_quotas.add(role)
@@ -154,7 +156,7 @@ class Files:
             "others": others,
             "unread": self.unread,
             "without_jobs": [*map(self.shorten_paths, idle)],
-            "cluster_files": {name: self.shorten_paths(path) for name, path in self.cluster_files.items()},
+            "elsewhere": self.elsewhere,
             "unselected_quotas": sorted(self.unselected_quotas),
             **texts,
         }

@@ -31,7 +31,19 @@ class Request(NamedTuple):
 
 
 def make_empty_result(error: str = "") -> Plain:
-    lists = ("jobs", "quotas", "errors", "clusters", "included", "notes", "used", "listed", "variables", "images")
+    lists = (
+        "jobs",
+        "quotas",
+        "errors",
+        "clusters",
+        "keys",
+        "included",
+        "notes",
+        "used",
+        "listed",
+        "variables",
+        "images",
+    )
     flags = dict.fromkeys(("not_found", "without_jobs", "runs_programs"), False)
     return {**{name: [] for name in lists}, **flags, "unreadable": error, "changes_files": True}
 
@@ -99,6 +111,7 @@ def collect(path: str, request: Request, found: Plain) -> None:
     for name, job in named:
         cluster, _slash, key = name.partition("/")
         found["clusters"].append(request.cluster if cluster.startswith("(no ") else cluster)
+        found["keys"].append(key)
         if found["clusters"][-1] == request.cluster and request.selects(key):
             try:
                 found["jobs"].append([key, complete_job(path, name, job, hooks)])

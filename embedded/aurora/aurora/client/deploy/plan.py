@@ -5,6 +5,7 @@ The plan is kept in a file, by which aurora.client.deploy.apply carries it out.
 """
 
 import concurrent.futures
+import functools
 import json
 import os
 import re
@@ -83,12 +84,15 @@ class Cluster:
         known = {task["assignedTask"]["taskId"]: task for task in before}
         return {key: health.describe_job(mine, known, now) for key, mine in tasks.items()}
 
-    def find_doubt(self, read: Plain) -> str:
+    def find_doubt(self, read: Plain, key: str) -> str:
         """Return why a job that no file defines may be missing by mistake, or an empty string."""
         for path in read["without_jobs"]:
             return f"{path} does not define `jobs`. Restore or delete the file, or write `jobs = []` in it"
-        for name, path in read["cluster_files"].items():
-            if name != self.name and name not in clusters():
+        for name, files in read["elsewhere"].items():
+            # Other clusters need not be in clusters.json. Their names are doubtful only if they took this job, or look like a slip.
+            misspelt = sorted(name.strip().lower()) == sorted(self.name.lower())
+            if (key in files or misspelt) and name not in clusters():
+                path = files.get(key) or next(iter(files.values()))
                 remedy = "Correct the name, or add the cluster to /root/.aurora/clusters.json on the devtools machines"
                 return f"{path} has jobs for cluster {name!r}, which is not in clusters.json. {remedy}"
         return ""
@@ -169,7 +173,7 @@ class Cluster:
         with concurrent.futures.ThreadPoolExecutor(AT_ONCE) as pool:
             asked = [pool.submit(self.ask, job, tiers, running.get(key, [])) for key, job in jobs.items()]
             wanted = dict(zip(jobs, (one.result() for one in asked), strict=True))
-        rows, steps, doubt = {}, {}, self.find_doubt(read)
+        rows, steps, doubt = {}, {}, functools.partial(self.find_doubt, read)
         for row in [*self.quotas(quotas), *compare.plan(wanted, seen, only, remove, read["unread"], doubt)]:
             step: Plain = {"kind": row.kind, "state": row.state, "key": row.key}
             if row.kind == "quota":
