@@ -1,8 +1,8 @@
 ---
 # Beside inventory.yml, for `make test`, which has no time for three of each: they all speak to each other here too.
 mesos_master:
-  hosts: {one: }
+  hosts: {One.Example.org: }
 mesos_slave:
-  hosts: {two: }
+  hosts: {Two.Example.org: }
 aurora_scheduler:
-  hosts: {three: }
+  hosts: {Three.Example.org: }

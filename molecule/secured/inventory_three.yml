@@ -2,12 +2,12 @@
 # Beside inventory.yml: three masters and schedulers, and an agent to move tasks to.
 mesos_master:
   hosts: &all
-    one:
-    two:
-    three:
+    One.Example.org:
+    Two.Example.org:
+    Three.Example.org:
 mesos_slave:
   hosts:
-    two:
-    three:
+    Two.Example.org:
+    Three.Example.org:
 aurora_scheduler:
   hosts: *all

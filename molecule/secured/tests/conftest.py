@@ -10,6 +10,7 @@ import json
 import os
 import ssl
 import time
+from functools import cached_property
 from pathlib import Path
 
 import yaml
@@ -17,9 +18,28 @@ from scenario import Scenario
 
 HERE = Path(__file__).parents[1]
 MEMBERS = HERE / f"inventory_{os.environ.get('MEMBERS', 'three')}.yml"
-CLUSTER = Scenario("mol-secured", HERE / "inventory.yml", MEMBERS)
+ONE, TWO, THREE = NAMES = ("One.Example.org", "Two.Example.org", "Three.Example.org")
+
+
+class Secured(Scenario):
+    """The machines of inventory_machines.yml by their names in inventory.yml, and runs that can open the vault."""
+
+    @cached_property
+    def addresses(self) -> dict[str, str]:
+        by_machine = Scenario(self.state.name).addresses
+        return {name: by_machine[name.partition(".")[0].lower()] for name in NAMES}
+
+    def machine(self, name: str):
+        return super().machine(name.partition(".")[0].lower())
+
+    def command(self, arguments, variables) -> list:
+        return [*super().command(arguments, variables), f"--vault-password-file={HERE / 'vault_password'}"]
+
+
+CLUSTER = Secured("mol-secured", HERE / "inventory.yml", MEMBERS)
 MASTERS, AGENTS, SCHEDULERS = ([*group["hosts"]] for group in yaml.safe_load(MEMBERS.read_text()).values())
 SECRETS = {path.name: path.read_text().strip() for path in (HERE / ".secrets").iterdir() if "." not in path.name}
+SECRETS["operator"] = "only-for-this-scenario-4711"  # vault_operator
 # A line of each key.
 KEYS = [path.read_text().splitlines()[1] for path in (HERE / ".secrets").glob("*.key")]
 OPERATOR = f"operator:{SECRETS['operator']}"
@@ -72,11 +92,11 @@ def await_agents(known: dict[str, str]) -> None:
         time.sleep(1)
 
 
-def task() -> dict:
-    """The job's one active task, awaited: it may just be moving."""
+def task(job: str = JOB) -> dict:
+    """A job's one active task, awaited: it may just be moving."""
     deadline = time.monotonic() + 90
     while True:
-        said = CLUSTER.machine("one").run(f"aurora job status --write-json {JOB}").stdout
+        said = CLUSTER.machine(ONE).run(f"aurora job status --write-json {job}").stdout
         active = json.loads(said)[0]["active"] if said else []
         if [one["status"] for one in active] == ["RUNNING"]:
             return active[0]["assignedTask"]

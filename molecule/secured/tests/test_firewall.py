@@ -6,7 +6,7 @@ from __future__ import annotations
 import time
 
 import pytest
-from conftest import CLUSTER, SCHEDULERS, ask
+from conftest import CLUSTER, ONE, SCHEDULERS, TWO, ask
 
 RULES = "nft list table inet aurora_cluster"
 
@@ -25,7 +25,7 @@ def test_nobody_ends_a_scheduler_through_its_proxy(path):
 
 def test_the_rules_hold_whatever_is_done_with_nftables_service():
     """Debian's unit clears all tables whenever it starts, reloads or stops."""
-    machine = CLUSTER.machine("two")
+    machine = CLUSTER.machine(TWO)
     rules = machine.check_output(RULES)
     try:
         for done in ("start", "reload", "restart", "stop", "enable --now"):
@@ -48,7 +48,7 @@ def test_the_rules_hold_whatever_is_done_with_nftables_service():
     ],
 )
 def test_only_members_are_let_in(sender, port, answer):
-    member, target = CLUSTER.addresses["one"], CLUSTER.addresses["two"]
+    member, target = CLUSTER.addresses[ONE], CLUSTER.addresses[TWO]
     stranger = f"{member.rpartition('.')[0]}.99"
     source = {"member": member, "stranger": stranger}[sender]
     knock = f"""
@@ -61,7 +61,7 @@ except ConnectionRefusedError:
 except TimeoutError:
     print("silent")
 """
-    machine = CLUSTER.machine("one")
+    machine = CLUSTER.machine(ONE)
     device = machine.check_output("ip -o -4 route get %s | sed 's/.* dev \\([^ ]*\\).*/\\1/'", target)
     machine.check_output("ip address add %s/24 dev %s", stranger, device)
     try:
@@ -79,7 +79,7 @@ def test_a_network_that_leaves_out_the_controller_is_refused():
 @pytest.mark.operation
 def test_a_machine_that_does_not_see_the_controller_come_in_goes_back_to_its_former_rules():
     assert CLUSTER.play("playbooks/firewall.yml").status == 0  # whose connection is there for the next run
-    machine = CLUSTER.machine("two")
+    machine = CLUSTER.machine(TWO)
     before = machine.check_output(RULES)
     block = "add table inet block; add chain inet block input { type filter hook input priority 0; }"
     machine.check_output(
@@ -88,7 +88,7 @@ def test_a_machine_that_does_not_see_the_controller_come_in_goes_back_to_its_for
     )
     started = time.monotonic()
     wanted = {"firewall_public_ports": [31998], "firewall_undo_after": 20}
-    run = CLUSTER.play("playbooks/firewall.yml", "--limit", "two", variables=wanted)
+    run = CLUSTER.play("playbooks/firewall.yml", "--limit", TWO, variables=wanted)
     assert run.status != 0, run.said
     time.sleep(max(0, 95 - (time.monotonic() - started)))
     assert machine.check_output(RULES) == before

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import json
 
-from conftest import CLUSTER, JOB, OPERATOR, SCHEDULERS, ask, task
+from conftest import CLUSTER, JOB, ONE, OPERATOR, SCHEDULERS, ask, task
 
 SERVICE = """
 announced = Task(
@@ -18,7 +18,7 @@ jobs = [Service(cluster='example', role='www-data', environment='prod', name='an
 FIND = """
 import time
 from kazoo.client import KazooClient
-zk = KazooClient(hosts="one:2181")
+zk = KazooClient(hosts="One.Example.org:2181")
 zk.start()
 path, deadline = "/aurora/www-data/prod/announced", time.monotonic() + 30
 while not (zk.exists(path) and zk.get_children(path)) and time.monotonic() < deadline:
@@ -44,7 +44,7 @@ def test_a_task_reaches_its_sandbox_by_its_full_path():
 
 def test_an_announced_service_is_found():
     """Its executor logs in to ZooKeeper, where /aurora is closed to others."""
-    machine, job = CLUSTER.machine("one"), "example/www-data/prod/announced"
+    machine, job = CLUSTER.machine(ONE), "example/www-data/prod/announced"
     machine.check_output("echo %s > /root/announced.aurora", SERVICE)
     machine.check_output(f"aurora job create --wait-until RUNNING {job} /root/announced.aurora")
     try:
@@ -60,7 +60,7 @@ def test_links_on_auroras_pages_lead_to_what_a_task_prints():
     host, path = running["slaveHost"], f"/task/{running['taskId']}"
     pages = [ask(name, 8081, f"/scheduler/{JOB.partition('/')[2]}")[1] for name in SCHEDULERS]  # one leads
     assert any(f"http://{host}:1338{path}" in page for page in pages)
-    sent = CLUSTER.machine("one").check_output(f"curl -sS -o /dev/null -w '%{{redirect_url}}' http://{host}:1338{path}")
+    sent = CLUSTER.machine(ONE).check_output(f"curl -sS -o /dev/null -w '%{{redirect_url}}' http://{host}:1338{path}")
     assert sent == f"https://{host}:1338{path}"
     assert (ask(host, 1338, path)[0], ask(host, 1338, path, login=OPERATOR)[0]) == (401, 200)
     log = f"/filedata/{running['taskId']}/.logs/hello/0/stdout?offset=0"

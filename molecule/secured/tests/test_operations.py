@@ -4,12 +4,12 @@
 from __future__ import annotations
 
 import pytest
-from conftest import CLUSTER, HERE, agents, await_agents, task
+from conftest import CLUSTER, HERE, Secured, agents, await_agents, task
 from scenario import Scenario
 
 pytestmark = pytest.mark.operation
 
-ONE = Scenario("mol-secured", HERE / "inventory.yml", HERE / "inventory_one.yml")
+ONE = Secured("mol-secured", HERE / "inventory.yml", HERE / "inventory_one.yml")
 
 
 def play(name: str, inventory: Scenario = CLUSTER, **variables) -> None:

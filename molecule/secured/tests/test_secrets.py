@@ -6,7 +6,7 @@ from __future__ import annotations
 import base64
 
 import pytest
-from conftest import CLUSTER, HERE, KEYS, SECRETS
+from conftest import CLUSTER, HERE, KEYS, NAMES, SECRETS
 
 # Encoded, for the command that looks for them is in the list of processes too.
 PATTERNS = base64.b64encode("\n".join([*SECRETS.values(), *KEYS]).encode()).decode()
@@ -22,7 +22,7 @@ LOOK = f"""
 """
 
 
-@pytest.mark.parametrize("name", ["one", "two", "three"])
+@pytest.mark.parametrize("name", NAMES)
 def test_no_password_in_the_journal_the_list_of_processes_and_files_of_others(name):
     assert CLUSTER.machine(name).run(LOOK).stdout.splitlines() == ["found"]
 
@@ -46,4 +46,4 @@ def test_another_set_of_passwords_is_refused(tmp_path):
     run = CLUSTER.play("site.yml", variables={"aurora_cluster_secrets_directory": str(tmp_path)})
     assert run.status != 0
     assert f"{tmp_path} (aurora_cluster_secrets_directory) belong to a different cluster" in run.words, run.said
-    assert (HERE / ".secrets/operator").read_text().strip() == SECRETS["operator"]
+    assert (HERE / ".secrets/agent").read_text().strip() == SECRETS["agent"]

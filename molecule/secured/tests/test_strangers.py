@@ -8,7 +8,7 @@ import urllib.error
 import urllib.request
 
 import pytest
-from conftest import AGENTS, CLUSTER, JOB, MASTERS, OPERATOR, agents, ask, leading_master, task
+from conftest import AGENTS, CLUSTER, JOB, MASTERS, ONE, OPERATOR, TWO, agents, ask, leading_master, task
 
 # What Mesos asks nobody for a password: that it is alive, which version it is, who leads, and the machine's load.
 OPEN = {"/master/health", "/master/redirect", "/slave(1)/health", "/system/stats.json", "/version"}
@@ -20,7 +20,7 @@ import json
 from kazoo.client import KazooClient
 from kazoo.exceptions import NoAuthError, NoNodeError
 from kazoo.security import OPEN_ACL_UNSAFE
-zk = KazooClient(hosts="one:2181")
+zk = KazooClient(hosts="One.Example.org:2181")
 zk.start()
 
 def may(call, *arguments):
@@ -66,13 +66,13 @@ def test_mesos_speaks_to_nobody_in_the_clear(name, port, _process):
 
 def test_zookeepers_servers_speak_to_each_other_in_private():
     """Each shows its certificate, which holds for its own address alone."""
-    shake = """
+    shake = f"""
 import socket, ssl
 context = ssl.create_default_context(cafile="/etc/aurora-cluster/ca.crt")
 context.load_cert_chain("/etc/aurora-cluster/zookeeper.pem")
-print(context.wrap_socket(socket.create_connection(("one", 3888), timeout=10), server_hostname="one").version())
+print(context.wrap_socket(socket.create_connection(("{ONE}", 3888), timeout=10), server_hostname="{ONE}").version())
 """
-    assert CLUSTER.machine("two").check_output("/usr/bin/python3 -c %s", shake).startswith("TLSv1.")
+    assert CLUSTER.machine(TWO).check_output("/usr/bin/python3 -c %s", shake).startswith("TLSv1.")
 
 
 def test_a_message_in_the_name_of_the_master_is_refused():
@@ -81,29 +81,30 @@ def test_a_message_in_the_name_of_the_master_is_refused():
         "Libprocess-From": f"master@{CLUSTER.addresses[leading_master()]}:5050",
         "Content-Type": "application/octet-stream",
     }
-    answer = ask("two", 5051, "/slave(1)/mesos.internal.ShutdownMessage", body=b"\n\x06forged", headers=headers)
+    answer = ask(TWO, 5051, "/slave(1)/mesos.internal.ShutdownMessage", body=b"\n\x06forged", headers=headers)
     assert answer[0] == 400, answer
 
 
 def test_a_strange_agent_is_not_registered():
     asked = (
         "timeout 12 env MESOS_SYSTEMD_ENABLE_SUPPORT=false LIBPROCESS_SSL_ENABLED=true LIBPROCESS_SSL_CERT_FILE=/etc/aurora-cluster/mesos-master.pem"
-        " LIBPROCESS_SSL_KEY_FILE=/etc/aurora-cluster/mesos-master.pem mesos-agent --master=zk://one:2181/mesos --port=5099 --launcher=posix"
+        f" LIBPROCESS_IP={CLUSTER.addresses[ONE]}"
+        " LIBPROCESS_SSL_KEY_FILE=/etc/aurora-cluster/mesos-master.pem mesos-agent --master=zk://One.Example.org:2181/mesos --port=5099 --launcher=posix"
         " --isolation=posix/cpu,posix/mem --work_dir=/tmp/stranger --runtime_dir=/tmp/stranger/run --hostname=stranger"
     )
-    said = CLUSTER.machine("one").run(asked)
+    said = CLUSTER.machine(ONE).run(asked)
     assert "Detecting new master" in said.stderr
     assert {*agents()} == {*AGENTS}
 
 
 def test_znodes_can_be_read_and_not_changed():
-    tries = json.loads(CLUSTER.machine("one").check_output("/usr/bin/python3 -c %s", WALK))
+    tries = json.loads(CLUSTER.machine(ONE).check_output("/usr/bin/python3 -c %s", WALK))
     assert {"/mesos/log_replicas", "/aurora/scheduler"} <= set(tries)
     assert {node: done for node, done in tries.items() if any(done)} == {}
 
 
 def test_a_user_without_the_password_changes_no_job():
     running = task()
-    tried = CLUSTER.machine("one").run(f"runuser -u www-data -- env HOME=/nonexistent aurora job killall {JOB}")
+    tried = CLUSTER.machine(ONE).run(f"runuser -u www-data -- env HOME=/nonexistent aurora job killall {JOB}")
     assert tried.rc != 0
     assert task()["taskId"] == running["taskId"]

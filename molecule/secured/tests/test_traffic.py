@@ -12,9 +12,11 @@ from conftest import (
     CLUSTER,
     JOB,
     KEYS,
+    ONE,
     OPERATOR,
     SCHEDULERS,
     SECRETS,
+    TWO,
     agents,
     ask,
     await_agents,
@@ -70,13 +72,13 @@ def test_no_password_and_no_key_is_on_the_wire_but_those_that_cannot_be_hidden()
     """While every daemon that others log in to starts anew, and a person restarts a job."""
     known = agents()
     with capture() as frames:
-        CLUSTER.machine("two").check_output("systemctl restart zookeeper")
+        CLUSTER.machine(TWO).check_output("systemctl restart zookeeper")
         CLUSTER.machine(leading_master()).check_output("systemctl restart mesos-master")
         for name in known:
             CLUSTER.machine(name).check_output("systemctl restart mesos-agent")
         CLUSTER.machine(SCHEDULERS[-1]).check_output("systemctl restart aurora-scheduler")
         # The leading scheduler may just be another one.
-        CLUSTER.machine("one").check_output(f"timeout 90 sh -c 'until aurora job restart {JOB}/0; do sleep 1; done'")
+        CLUSTER.machine(ONE).check_output(f"timeout 90 sh -c 'until aurora job restart {JOB}/0; do sleep 1; done'")
         task()
         await_agents(known)
         # From another machine, as the client may have been on the leader's own.

@@ -1,0 +1,47 @@
+---
+- name: Make the machines awkward, as they are in companies
+  hosts: aurora_cluster
+  gather_facts: false
+  vars:
+    ansible_user: root
+  tasks:
+    - name: Add a user whose shell prints the date, and whose sudo has umask 077 and no sbin in its path
+      ansible.builtin.shell: |
+        set -e
+        apt-get install --quiet --yes --no-install-recommends sudo
+        useradd --create-home --shell /bin/bash admin
+        sed -i '1i date; umask 077' /home/admin/.bashrc
+        printf '%s\n' 'Defaults umask=0077' 'Defaults umask_override' 'Defaults secure_path="/usr/bin:/bin"' \
+          'admin ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/strict
+      args:
+        creates: /etc/sudoers.d/strict
+
+    - name: Run a node exporter that is not from a package
+      ansible.builtin.shell: |
+        set -e
+        cd /var/tmp
+        apt-get download prometheus-node-exporter
+        dpkg-deb --extract prometheus-node-exporter_*.deb exporter
+        mv exporter/usr/bin/prometheus-node-exporter /usr/local/bin/node_exporter
+        printf '%s\n' '[Service]' 'ExecStart=/usr/local/bin/node_exporter' '[Install]' 'WantedBy=multi-user.target' \
+          >/etc/systemd/system/node_exporter.service
+        systemctl enable --now node_exporter
+      args:
+        creates: /etc/systemd/system/node_exporter.service
+      when: inventory_hostname_short == 'Two'
+
+    # Not for a fixed time, which a busy computer would spend before the first installation.
+    - name: Hold the locks of apt until a few seconds after apt first asks for one
+      ansible.builtin.command:
+        argv: [systemd-run, --unit=apt-locks, --property=RuntimeMaxSec=900, /usr/bin/python3, -c, "{{ program }}"]
+      vars:
+        program: |
+          import ctypes, fcntl, os, time
+          libc, IN_OPEN = ctypes.CDLL(None), 0x20
+          watch = libc.inotify_init()
+          for path in (b"/var/lib/dpkg/lock-frontend", b"/var/lib/apt/lists/lock", b"/var/cache/apt/archives/lock"):
+              fcntl.lockf(os.open(path, os.O_WRONLY | os.O_CREAT), fcntl.LOCK_EX)
+              libc.inotify_add_watch(watch, path, IN_OPEN)
+          os.read(watch, 4096)
+          time.sleep(3)
+      changed_when: true
