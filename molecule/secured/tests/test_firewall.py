@@ -3,10 +3,12 @@
 
 from __future__ import annotations
 
+import json
 import time
 
 import pytest
-from conftest import CLUSTER, ONE, SCHEDULERS, TWO, ask
+from conftest import CLUSTER, ONE, SCHEDULERS, THREE, TWO, ask
+from scenario import ROOT
 
 RULES = "nft list table inet aurora_cluster"
 
@@ -68,6 +70,27 @@ except TimeoutError:
         assert machine.check_output("/usr/bin/python3 -c %s", knock) == answer
     finally:
         machine.check_output("ip address del %s/24 dev %s", stranger, device)
+
+
+def test_a_new_machine_is_allowed_by_a_machine_outside_the_run(tmp_path):
+    """As hosts.yml does under --limit."""
+    allow = {"file": str(ROOT / "playbooks/tasks/allow_in_firewall.yml"), "apply": {"delegate_to": TWO}}
+    play = {"hosts": THREE, "gather_facts": False, "become": True, "vars": {"newcomers": [THREE]}}
+    (tmp_path / "allow.yml").write_text(json.dumps([{**play, "tasks": [{"ansible.builtin.include_tasks": allow}]}]))
+    machine, file = CLUSTER.machine(TWO), "/etc/aurora-cluster/firewall.nft"
+    rule = f"ip saddr {CLUSTER.addresses[THREE]} accept"
+    machine.check_output(f"mv {file} /root/rules")
+    try:
+        without_rules = CLUSTER.play(tmp_path / "allow.yml")
+        assert (without_rules.status, without_rules.changes) == (0, {}), without_rules.said
+        machine.check_output(f"grep -vF '{rule}' /root/rules >{file} && nft --file {file}")
+        assert rule not in machine.check_output(RULES)
+        for changes in ({THREE: 1}, {}):
+            run = CLUSTER.play(tmp_path / "allow.yml")
+            assert (run.status, run.changes) == (0, changes), run.said
+            assert machine.check_output(RULES).count(rule) == 1
+    finally:
+        machine.check_output(f"mv /root/rules {file} && nft --file {file}")
 
 
 def test_a_network_that_leaves_out_the_controller_is_refused():
