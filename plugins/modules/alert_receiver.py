@@ -83,6 +83,13 @@ REMEDY = (
 )
 
 
+def hide_secrets(module: AnsibleModule, text: str) -> str:
+    """Since ansible-core 2.22, a module sends its result unmasked, and leaves no_log values to the controller."""
+    for secret in sorted(filter(None, module.params["secrets"]), key=len, reverse=True):
+        text = text.replace(secret, "********")
+    return remove_logins(text)
+
+
 def check_settings(module: AnsibleModule, destinations: dict[str, int]) -> None:
     amtool = module.get_bin_path("amtool")
     if not amtool:
@@ -96,7 +103,7 @@ def check_settings(module: AnsibleModule, destinations: dict[str, int]) -> None:
     if status:
         reason = " ".join((output.partition("FAILED:")[2] or output + errors).replace("line 1: ", "").split())
         module.fail_json(
-            msg=f"Alertmanager rejects the receiver, so it was not deployed: {remove_logins(reason)}. {REMEDY}"
+            msg=f"Alertmanager rejects the receiver, so it was not deployed: {hide_secrets(module, reason)}. {REMEDY}"
         )
     if not destinations:
         module.fail_json(msg=f"The receiver has no destination, so it was not deployed. {REMEDY}")
@@ -116,7 +123,7 @@ def check_delivery(module: AnsibleModule, destinations: dict[str, int]) -> list[
         lines = [
             f"The test alert was not delivered by {', '.join(missing)}.",
             *([f"It was delivered by {', '.join(delivered)}."] if delivered else []),
-            *map(remove_logins, errors or [silent]),
+            *(hide_secrets(module, line) for line in errors or [silent]),
             REMEDY,
         ]
         module.fail_json(msg="\n".join(lines))

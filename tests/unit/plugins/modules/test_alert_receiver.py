@@ -48,7 +48,8 @@ def run_module(settings, **options):
         text=True,
         check=False,
     )
-    return json.loads(done.stdout)
+    # Since ansible-core 2.22, this key lists what the controller must mask. No user sees it.
+    return {key: value for key, value in json.loads(done.stdout).items() if key != "_ansible_new_secrets"}
 
 
 @pytest.mark.parametrize("alerts_to", ["ops@example.org", "https://chat.example.org/hook"])
