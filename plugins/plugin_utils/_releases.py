@@ -63,7 +63,7 @@ def _proxy(url: str) -> str:
 def _open(url: str) -> Any:
     """Return the response from an address. A login, from the address or from ~/.netrc, goes only to the server that the address names."""
     first, url = urllib.parse.urlsplit(url), remove_login(url)
-    for _ in range(REDIRECTS):
+    for _redirect in range(REDIRECTS):
         now = urllib.parse.urlsplit(url)
         trusted = now.hostname == first.hostname and (
             (now.scheme, now.port) == (first.scheme, first.port) or (now.scheme, now.port) == ("https", None)

@@ -45,7 +45,7 @@ class Host:
 def hosts() -> Iterator[tuple[Host, Host]]:
     """The computer, and the first of its two machines."""
     with contextlib.ExitStack() as stack:
-        computer, *machines = (Host(stack) for _ in range(3))
+        computer, *machines = (Host(stack) for _host in range(3))
         computer.run(
             f"""ip link add {BRIDGE} up type bridge; ip address add 10.70.0.1/24 dev {BRIDGE}
             ip link set lo up; ip address add {CACHE}/32 dev lo

@@ -75,7 +75,7 @@ def shop(request) -> Iterator[tuple[str, set[str]]]:
     one = CLUSTER.machine("one")
     one.check_output(f"echo %s >shop.aurora && aurora job create {SHOP} shop.aurora", WITH_POLICY % request.param)
     running = all_running(SHOP, 2)
-    agent = next(iter(running.values()))["slaveHost"]
+    agent = running[min(running)]["slaveHost"]
     yield agent, set(running)
     one.check_output(f"aurora job killall --no-batching {SHOP}")
     play("undrain", machines=agent)
