@@ -62,6 +62,13 @@ def test_jobs_are_deployed(tmp_path):
     task("example/www-data/prod/deployed")
 
 
+def test_a_failed_job_shows_its_standard_error(tmp_path):
+    failing = JOBS.replace("exec sleep 600", "echo $((6 * 7)) reasons >&2; exit 3").replace("Service(", "Job(")
+    (tmp_path / "failing.aurora").write_text(failing.replace("'deployed'", "'failing'"))
+    run = CLUSTER.play("playbooks/jobs.yml", variables={"jobs_from": str(tmp_path)})
+    assert (run.status, "Standard error of a: 42 reasons" in run.words) == (2, True), run.said
+
+
 def test_an_agent_is_updated_and_rebooted():
     machine, known = CLUSTER.machine(TWO), agents()
     boot = machine.check_output("cat /proc/sys/kernel/random/boot_id")

@@ -12,7 +12,7 @@ import re
 from typing import Any, Callable
 from urllib.parse import quote
 
-from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import fetch_json
+from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import credentials, fetch_json
 
 PROCESSES, LINES, BYTES, TIMEOUT = 3, 10, 4000, 10
 # A task's output must not control the terminal.
@@ -30,7 +30,8 @@ def read_stderr(host: str, port: int, task: str) -> list[str]:
     """Return the lines to show for the task's failed processes, or for all processes if a health check ended the task."""
 
     def ask(path: str) -> Any:
-        return fetch_json(host, port, path, TIMEOUT)
+        # An observer speaks plain HTTP at 127.0.0.1, but TLS at the address that other machines use.
+        return fetch_json(host, port, path, TIMEOUT, known={**credentials(), "plain_ports": []})
 
     try:
         runs = [run for run in ask(f"/j/processes/{quote(task)}")[task].values() if "start_time" in run]
