@@ -97,7 +97,8 @@ def play(installed, world, tmp_path):
 def test_a_plan_is_shown_and_then_carried_out(play, world, tmp_path):
     play.write("web")
     play.write("west", cluster="west")
-    code, said = play("--check", jobs_detailed_exitcode=True, jobs_plan_file="plan.json")
+    code, said = play("--check", jobs_detailed_exitcode=True, jobs_plan_file="plan.json", jobs_bind="version=a=1,b=2")
+    assert ("no job file has {{b}}" in said, "no job file has {{version}}" in said) == (True, False), said
     assert (code, world.states("web")) == (2, {}), said
     assert "www-data/prod/web  service  create" in said
     assert "skipped 1 job for cluster west" in said

@@ -37,6 +37,7 @@ def test_a_second_run_keeps_the_old_job(renamed, world, text, said):  # noqa: F8
     renamed.carry(times=3)
     state, why = renamed.plan()[NEW]
     assert (state, said in why) == ("same", True), why
+    assert [row.key for row in renamed.rows if row.crashing] == ([NEW] if said == "after a failure" else [])
     status, why = renamed.carry(timeout=-1)[f"service {OLD}"]
     assert (status, NEW in why, world.states("old")) == ("left out", True, RUNNING), why
     renamed.remove = []
@@ -130,6 +131,27 @@ def test_a_failure_before_the_end_of_the_run_counts(many, world, kind):  # noqa:
     many.texts = {"a.aurora": service("web", command="sleep 61"), "b.aurora": make("new", f"{kind}(priority=0")}
     status, said = many.apply()[f"{kind.lower()} {NEW}"]
     assert (status, said.startswith("failed after it had started")) == ("failed", True), said
+
+
+def test_a_service_that_ends_is_named_in_the_rollback(many, world):  # noqa: F811
+    many.texts = {"a.aurora": service("web")}
+    many.apply()
+    world.fate = lambda task: fail_if_ill(task).replace("FAILED", "FINISHED")
+    many.texts = {"a.aurora": service("web", command="be ill now")}
+    status, said = many.apply()[f"service {WEB}"]
+    assert (status, "ROLLED_BACK" in said, " FINISHED on h1" in said) == ("failed", True, True), said
+
+
+def test_a_stuck_update_for_more_instances_is_another_update(many):  # noqa: F811
+    text = service("web")
+    many.texts = {"a.aurora": text}
+    many.apply()
+    many.texts = {"a.aurora": text.replace("instances=2", "instances=3")}
+    many.plan()
+    many.carry(times=1)
+    assert many.plan()[WEB][1].startswith("update already in progress")
+    many.texts = {"a.aurora": text}
+    assert many.plan()[WEB][1].startswith("a different update")
 
 
 def test_a_quota_that_is_not_selected_is_named(many, upstream):  # noqa: F811

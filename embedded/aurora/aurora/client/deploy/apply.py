@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Carries out the plan that aurora.client.deploy.plan has kept, for some seconds at a time: `python3 -m aurora.client.deploy.apply`.
 
-Who calls it can tell people meanwhile how far it is. All that it begins goes on in the cluster without it, and what it knows of that
-is in a file beside the plan. So it can be cut off at any moment.
+Between calls, the caller shows the progress. Changes continue in the cluster without this program, and its state is in a file
+beside the plan. So it can be interrupted at any moment.
 """
 
 import json
@@ -36,9 +36,10 @@ def turn_of(step: Plain, at: Plain) -> int:
     return GROW if step.get("grows") else ORDER[step["state"]]
 
 
-def find_failure(tasks: list[Plain], since: int) -> Plain | None:
+def find_failure(tasks: list[Plain], since: int, service: bool = False) -> Plain | None:
     """Return the latest failed task. The scheduler has usually replaced it already."""
-    failed = [task for task in tasks if task["status"] in ("FAILED", "LOST")]
+    failures = ("FAILED", "LOST", "FINISHED") if service else ("FAILED", "LOST")  # a service must not end
+    failed = [task for task in tasks if task["status"] in failures]
     task = max(failed, key=lambda task: last_event(task).get("timestamp", 0), default=None)
     return task if task and last_event(task).get("timestamp", 0) >= since else None
 
@@ -67,7 +68,7 @@ class Carrier:
 
     def __init__(self, plan: Plain, progress: dict[str, Plain], given: Plain) -> None:
         self.steps, self.given, self.api = plan["steps"], given, Api(plan["cluster"])
-        self.guard = plan["guard"]
+        self.guard, self.cluster = plan["guard"], plan["cluster"]
         self.progress = {name: progress.get(name, {"status": WAITING, "said": ""}) for name in self.steps}
 
     def named(self, status: str) -> list[str]:
@@ -180,7 +181,7 @@ class Carrier:
             self.expire(name, mine)
             at = self.progress[name]
             failed = at["status"] == FAILED and step["state"] != "remove"
-            if failed and (failure := find_failure(tasks, at.get("began", 0))):
+            if failed and (failure := find_failure(tasks, at.get("began", 0), step["kind"] == "service")):
                 self.add_failure(name, failure)
             elif at["status"] == DONE and step["state"] != "remove":
                 at["known"] = [task["assignedTask"]["taskId"] for task in tasks if task["status"] == "FAILED"]
@@ -269,7 +270,8 @@ class Carrier:
         limit = self.given["timeout"] + settings.get("minWaitInInstanceRunningMs", 0) / 1000
         moved = max(other["since"] for other in self.progress.values() if "since" in other)
         if time.time() - moved > limit:
-            still = "The update is still open: `aurora update abort` ends it" if "update" in at else ""
+            abort = f"aurora update abort {self.cluster}/{self.steps[name]['key']}"
+            still = f"The update is still open: `{abort}` ends it" if "update" in at else ""
             said = f"no progress for {limit:.0f} s ({at['said']})"
             self.mark(name, FAILED, join_reasons(said, self.reasons(name, tasks), still))
 

@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 
 from ..commands.command import spans
 from ..commands.updates import lines
+from .health import CRASHED
 from .scope import within
 
 SAME, CREATE, UPDATE, REMOVE, LEFT, REFUSED = "same", "create", "update", "remove", "left", "refused"
@@ -44,6 +45,7 @@ class Row(NamedTuple):
     why: str = ""
     change: str = ""
     failed: bool = False  # a job that ends has run with these settings, and failed
+    crashing: bool = False  # a service has these settings, and its tasks end again and again
 
 
 def frozen(value: Any) -> Hashable:
@@ -104,7 +106,7 @@ def job(key: str, wanted: Wanted, seen: Seen) -> Row:
     new, running = frozen(wanted.config), seen.active.get(key, {})
     outdated = {i: config for i, config in running.items() if i < count and frozen(config) != new}
     if update := seen.updates.get(key):  # without a configuration where it only ends instances
-        if frozen(update["config"]) == new if update["config"] else not outdated:
+        if frozen(update["config"]) == new and update["last"] < count if update["config"] else not outdated:
             return Row(key, kind, UPDATE, f"update already in progress, started by {update['user']}")
         other = f"a different update, started by {update['user']}, is in progress"
         return Row(key, kind, REFUSED, f"{other}: wait for it to finish, or run `aurora update abort`")
@@ -129,7 +131,8 @@ def job(key: str, wanted: Wanted, seen: Seen) -> Row:
             return Row(key, kind, SAME, f"instances {spans(lost)} already ran and failed", failed=True)
         return Row(key, kind, SAME, seen.troubles.get(key, ""))
     if not (outdated or more or less):
-        return Row(key, kind, SAME, seen.troubles.get(key, ""))
+        trouble = seen.troubles.get(key, "")
+        return Row(key, kind, SAME, trouble, crashing=CRASHED in trouble)
     said = {"add": more, "remove": less, "update": outdated}
     why = "; ".join(f"{verb} instances {spans(group)}" for verb, group in said.items() if group)
     return Row(key, kind, UPDATE, why, differences(outdated, wanted.config))

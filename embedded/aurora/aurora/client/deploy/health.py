@@ -6,6 +6,7 @@ from typing import Any
 from ..commands.command import last_event
 
 FLAPPING = 300  # seconds: a task that fails sooner will probably fail again
+CRASHED = "after a failure"
 Plain = dict[str, Any]
 
 
@@ -23,14 +24,17 @@ def may_be_restarting(task: Plain, now: float) -> bool:
 def describe_task(task: Plain, known: dict[str, Plain], now: float, steady: float) -> str:
     """Return why a task does not count as healthy, or an empty string. known has ended tasks by their ids."""
     before, ran = known.get(task.get("ancestorId", "")), count_seconds(task, now)
-    crashed = before is not None and before["status"] == "FAILED"
+    crashed = before is not None and before["status"] in (
+        "FAILED",
+        "FINISHED",
+    )  # only a service follows a finished task
     if task["status"] == "FINISHED":
         return ""
     if task["status"] != "RUNNING":
-        return f"is {task['status']}{' after a failure' if crashed else ''}"
+        return f"is {task['status']}{f' {CRASHED}' if crashed else ''}"
     # A crashing service is RUNNING most of the time, so a task must clearly outlast the task that it replaces.
     if before and crashed and (last := count_seconds(before, now)) < FLAPPING and ran < 1.5 * last + steady:
-        return "has just restarted after a failure"
+        return f"has just restarted {CRASHED}"
     return "has just started" if ran < steady else ""
 
 

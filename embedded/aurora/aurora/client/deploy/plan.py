@@ -101,12 +101,17 @@ class Cluster:
         """Return the updates that are under way, with their configurations for the jobs of the files."""
         query, found = {"updateStatuses": GOING}, {}
         for update in self.api.call("getJobUpdateSummaries", jobUpdateQuery=query).get("updateSummaries", []):
-            config = None
+            desired: Plain = {}
             if (path := path_of(update["key"]["job"])) in jobs:
                 result = self.api.call("getJobUpdateDetails", key=update["key"], query={"key": update["key"]})
                 details = (result.get("detailsList") or [result.get("details", {})])[0]
-                config = details["update"]["instructions"].get("desiredState", {}).get("task")
-            found[path] = {"user": update.get("user") or "an unknown user", "config": config, "key": update["key"]}
+                desired = details["update"]["instructions"].get("desiredState", {})
+            found[path] = {
+                "user": update.get("user") or "an unknown user",
+                "config": desired.get("task"),
+                "last": max((span["last"] for span in desired.get("instances", [])), default=0),  # the highest instance
+                "key": update["key"],
+            }
         return found
 
     def ask(self, job: Plain, tiers: Plain, running: list[Plain]) -> compare.Wanted:
