@@ -10,6 +10,7 @@ import json
 import re
 from collections.abc import Iterator, Mapping
 from typing import Any
+from urllib.parse import quote, quote_plus
 
 from ansible._internal._datatag._tags import Origin
 from ansible.errors import AnsibleError
@@ -74,6 +75,12 @@ class Secrets:
     def __init__(self, values: set[str]) -> None:
         values = values | {
             line.strip() for value in values for line in value.splitlines() if len(line.strip()) >= SHORT
+        }
+        # As job files put a value into an address or a command line.
+        values |= {
+            changed
+            for value in values
+            for changed in (quote(value), quote(value, safe=""), quote_plus(value), value.replace("'", "'\"'\"'"))
         }
         forms = {form for value in values for form in (value, json.dumps(value)[1:-1], repr(value)[1:-1])}
         patterns = [

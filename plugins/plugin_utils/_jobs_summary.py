@@ -40,9 +40,9 @@ def progress_line(steps: dict[str, dict]) -> str:
     """Return '3 of 7 done; service www-data/prod/web: 1 of 2 tasks run'."""
     shown = {step: at for step, at in steps.items() if at["status"] == "going" or at["said"].startswith("waiting")}
     going = [f"{step}: {at['said']}" for step, at in shown.items()]
-    done = sum(at["status"] in ("done", "failed") for at in steps.values())
+    done, failed = (sum(at["status"] == status for at in steps.values()) for status in ("done", "failed"))
     more = [f"{len(going) - 3} more"] if len(going) > 3 else []
-    return "; ".join([f"{done} of {len(steps)} done", *going[:3], *more])
+    return "; ".join([f"{done} of {len(steps)} done" + (f", {failed} failed" if failed else ""), *going[:3], *more])
 
 
 def result_lines(steps: dict[str, dict]) -> list[str]:

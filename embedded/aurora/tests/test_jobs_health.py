@@ -116,15 +116,17 @@ def test_a_tolerated_failure_is_named(many, world):  # noqa: F811
     assert many.apply() == {f"service {WEB}": ("done", said)}
 
 
-@pytest.mark.parametrize("kind", ["Job", "Service"])
-def test_a_failure_before_the_end_of_the_run_counts(many, world, kind):  # noqa: F811
+@pytest.mark.parametrize(
+    ("kind", "end"), [("Job", "TASK_FAILED"), ("Service", "TASK_FAILED"), ("Service", "TASK_FINISHED")]
+)
+def test_a_failure_before_the_end_of_the_run_counts(many, world, kind, end):  # noqa: F811
     many.texts = {"a.aurora": service("web")}
     many.apply()
 
     def fail_the_new_job_during_the_update(task):
         for other in world.scheduler.tasks("RUNNING") if task["assignedTask"]["task"]["job"]["name"] == "web" else ():
             if other["assignedTask"]["task"]["job"]["name"] == "new":
-                world.scheduler.update({"task_id": {"value": other["assignedTask"]["taskId"]}, "state": "TASK_FAILED"})
+                world.scheduler.update({"task_id": {"value": other["assignedTask"]["taskId"]}, "state": end})
         return "TASK_RUNNING"
 
     world.fate = fail_the_new_job_during_the_update
@@ -152,6 +154,28 @@ def test_a_stuck_update_for_more_instances_is_another_update(many):  # noqa: F81
     assert many.plan()[WEB][1].startswith("update already in progress")
     many.texts = {"a.aurora": text}
     assert many.plan()[WEB][1].startswith("a different update")
+
+
+@pytest.mark.parametrize("bound", ["'prod'", "'example'"])
+def test_an_unbound_key_is_an_error_if_it_may_be_selected(many, bound):  # noqa: F811
+    many.texts = {"a.aurora": service("old").replace(bound, "'{{stage}}'"), "b.aurora": service("web")}
+    many.only = ["www-data/prod"]
+    assert "unbound variables: stage" in many.read()["errors"][0]
+    many.only = [WEB]
+    assert many.read()["errors"] == []
+
+
+def test_a_failure_gives_other_stuck_jobs_no_new_time_limit(many):  # noqa: F811
+    from aurora.client.deploy.apply import Carrier
+
+    many.texts = {f"{name}.aurora": service(name).replace("cpu=0.1", "cpu=100") for name in ("new", "web")}
+    many.plan()
+    carrier = Carrier(many.kept, {}, {"timeout": 60})
+    for name, at in carrier.progress.items():
+        carrier.begin(name)
+        at.update(since=0, reached=2)
+    carrier.watch()
+    assert [at["status"] for at in carrier.progress.values()] == ["failed", "failed"]
 
 
 def test_a_quota_that_is_not_selected_is_named(many, upstream):  # noqa: F811

@@ -100,7 +100,7 @@ def test_jobs_sends_what_aurora_makes_of_each_file_alone(play, world, installed,
     lines = "import sys; sys.path.insert(0, '.'); import settings; said = settings.VALUE, open('data.txt').read()"
     write_job(top / "new" / os.fsdecode(b"caf\xe9.aurora"), lines, "new")
     selectors = {
-        "jobs_remove": "example/www-data/prod/job00, nobody/",
+        "jobs_remove": "example/www-data/prod/job00, nobody",
         "jobs_only": "www-data/*/job00, www-data/prod/new",
     }
     code, said = play(

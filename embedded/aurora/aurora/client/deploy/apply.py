@@ -77,7 +77,8 @@ class Carrier:
     def mark(self, name: str, status: str, said: str = "", reached: float = 0, **more: Any) -> None:
         """Set how far a step is. reached is a number that grows with it, by which steps are known where nothing moves."""
         at = self.progress[name]
-        if status != at["status"] or reached > at.get("reached", reached):
+        # A failure is no progress: it would give the other stuck steps a new time limit.
+        if status not in (at["status"], FAILED) or reached > at.get("reached", reached):
             at["since"] = time.time()
         at.update(status=status, said=said, reached=max(reached, at.get("reached", reached)), **more)
 
@@ -184,7 +185,7 @@ class Carrier:
             if failed and (failure := find_failure(tasks, at.get("began", 0), step["kind"] == "service")):
                 self.add_failure(name, failure)
             elif at["status"] == DONE and step["state"] != "remove":
-                at["known"] = [task["assignedTask"]["taskId"] for task in tasks if task["status"] == "FAILED"]
+                at["known"] = [task["assignedTask"]["taskId"] for task in tasks if task["status"] in TERMINAL]
 
     def add_failure(self, name: str, failure: Plain) -> None:
         at = self.progress[name]
@@ -201,8 +202,9 @@ class Carrier:
             tasks = found[key]
             if self.steps[name]["kind"] == "job":  # it may use its max_task_failures
                 tasks = [*by_job(tasks).get(key, {}).values()]
-            new = [t for t in tasks if t["status"] == "FAILED" and t["assignedTask"]["taskId"] not in at["known"]]
-            if failure := find_failure([t for t in new if "changed" not in at or instance_of(t) in at["changed"]], 0):
+            new = [t for t in tasks if t["status"] != "LOST" and t["assignedTask"]["taskId"] not in at["known"]]
+            ours = [t for t in new if "changed" not in at or instance_of(t) in at["changed"]]
+            if failure := find_failure(ours, 0, self.steps[name]["kind"] == "service"):
                 self.mark(name, FAILED, "failed after it had started")
                 self.add_failure(name, failure)
 

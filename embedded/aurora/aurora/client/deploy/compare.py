@@ -106,7 +106,8 @@ def job(key: str, wanted: Wanted, seen: Seen) -> Row:
     new, running = frozen(wanted.config), seen.active.get(key, {})
     outdated = {i: config for i, config in running.items() if i < count and frozen(config) != new}
     if update := seen.updates.get(key):  # without a configuration where it only ends instances
-        if frozen(update["config"]) == new and update["last"] < count if update["config"] else not outdated:
+        alike = frozen(update["config"]) == new if update["config"] else not outdated
+        if alike and all(instance < count for instance in update["adds"]):
             return Row(key, kind, UPDATE, f"update already in progress, started by {update['user']}")
         other = f"a different update, started by {update['user']}, is in progress"
         return Row(key, kind, REFUSED, f"{other}: wait for it to finish, or run `aurora update abort`")

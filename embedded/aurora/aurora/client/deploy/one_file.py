@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from ..job_files import config, describe
-from .scope import add_short_forms, within
+from .scope import add_short_forms, may_be_within
 from .tracing import Trace
 
 MB = 2**20
@@ -27,7 +27,7 @@ class Request(NamedTuple):
     environment: dict[str, str]
 
     def selects(self, key: str) -> bool:
-        return not self.only or within(key, add_short_forms(self.only, self.cluster))
+        return not self.only or may_be_within(key, add_short_forms(self.only, self.cluster))
 
 
 def make_empty_result(error: str = "") -> Plain:
@@ -110,7 +110,7 @@ def collect(path: str, request: Request, found: Plain) -> None:
     signal.alarm(0)  # a file may have thousands of jobs
     for name, job in named:
         cluster, _slash, key = name.partition("/")
-        found["clusters"].append(request.cluster if cluster.startswith("(no ") else cluster)
+        found["clusters"].append(request.cluster if cluster.startswith("(no ") or "{{" in cluster else cluster)
         found["keys"].append(key)
         if found["clusters"][-1] == request.cluster and request.selects(key):
             try:

@@ -54,6 +54,14 @@ def configs(tasks: dict[str, dict[int, Plain]]) -> dict[str, dict[int, Plain]]:
     return {key: {i: task["assignedTask"]["task"] for i, task in mine.items()} for key, mine in tasks.items()}
 
 
+def list_added_instances(instructions: Plain) -> set[int]:
+    def list_instances(groups: list[Plain]) -> set[int]:
+        spans = (span for group in groups for span in group.get("instances", []))
+        return {instance for span in spans for instance in range(span["first"], span["last"] + 1)}
+
+    return list_instances([instructions.get("desiredState", {})]) - list_instances(instructions.get("initialState", []))
+
+
 class Cluster:
     """The scheduler's side of the plan."""
 
@@ -101,15 +109,15 @@ class Cluster:
         """Return the updates that are under way, with their configurations for the jobs of the files."""
         query, found = {"updateStatuses": GOING}, {}
         for update in self.api.call("getJobUpdateSummaries", jobUpdateQuery=query).get("updateSummaries", []):
-            desired: Plain = {}
+            instructions: Plain = {}
             if (path := path_of(update["key"]["job"])) in jobs:
                 result = self.api.call("getJobUpdateDetails", key=update["key"], query={"key": update["key"]})
                 details = (result.get("detailsList") or [result.get("details", {})])[0]
-                desired = details["update"]["instructions"].get("desiredState", {})
+                instructions = details["update"]["instructions"]
             found[path] = {
                 "user": update.get("user") or "an unknown user",
-                "config": desired.get("task"),
-                "last": max((span["last"] for span in desired.get("instances", [])), default=0),  # the highest instance
+                "config": instructions.get("desiredState", {}).get("task"),
+                "adds": list_added_instances(instructions),
                 "key": update["key"],
             }
         return found

@@ -10,6 +10,15 @@ def within(job: str, keys: list[str]) -> bool:
     return any(len(key) <= len(parts) and all(map(fnmatch.fnmatchcase, parts, key)) for key in given)
 
 
+def may_be_within(job: str, keys: list[str]) -> bool:
+    """Like within, but a part with an unbound {{name}} may become anything."""
+    parts, given = job.split("/"), [key.split("/") for key in keys]
+    return any(
+        len(key) <= len(parts) and all("{{" in part or fnmatch.fnmatchcase(part, one) for part, one in zip(parts, key))
+        for key in given
+    )
+
+
 def add_short_forms(keys: list[str], cluster: str) -> list[str]:
     """Return the keys, and also without the cluster's name in front."""
     return [*keys, *(key.removeprefix(f"{cluster}/") for key in keys)]

@@ -1,0 +1,25 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a pipeline gives `jobs` neither widens a removal nor shows a secret."""
+
+from __future__ import annotations
+
+import json
+import shlex
+from urllib.parse import quote, quote_plus
+
+import pytest
+from ansible.errors import AnsibleActionFail
+from ansible_collections.aurora.cluster.plugins.action.aurora_jobs import read_options
+from ansible_collections.aurora.cluster.plugins.plugin_utils._job_secrets import Secrets
+
+
+def test_an_empty_last_part_does_not_mean_the_whole_role():
+    with pytest.raises(AnsibleActionFail, match="jobs_remove: www-data/ ends in a slash"):
+        read_options({"src": "jobs", "remove": "www-data/prod, www-data/"})
+
+
+@pytest.mark.parametrize("change", [str, quote, quote_plus, shlex.quote])
+def test_a_secret_is_hidden_in_an_address_and_in_a_command(change):
+    secret = "!correct' horse/^"
+    shown = Secrets({secret}).hide_in_change(f'+ "cmdline": {json.dumps(f"run {change(secret)} now")}')
+    assert ("correct" in shown, "horse" in shown, "now" in shown) == (False, False, True), shown
