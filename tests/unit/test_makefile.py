@@ -63,6 +63,7 @@ def test_the_checkout_stays_the_users(tmp_path, end, status):
     (tmp_path / "outside").touch()
     play = f"mkdir -p .cache/venv; ln -s ../../outside .cache/link; touch new; {end}; exit;"
     command = ["make", f"--file={ROOT / 'Makefile'}", "--assume-old=tools", "plan", f"PLAY={play}"]
+    command[:0] = ["env", "--default-signal=INT"]  # tests that run in the background ignore Ctrl-C
     done = subprocess.run(command, cwd=checkout, env={"PATH": os.environ["PATH"]}, check=False, start_new_session=True)
     assert done.returncode == status
     assert [path.lstat().st_uid for path in checkout.rglob("*")] == [1234] * 4

@@ -196,7 +196,7 @@ def test_whoever_leads_is_asked(aurora):
 def test_an_embedded_scheduler_before_0_3_is_asked_in_its_own_way(monkeypatch):
     asked = []
 
-    def answer(_host, _port, path, _timeout, post=None):
+    def answer(_host, _port, path, _timeout, post=None, known=None):
         asked.append(path)
         return (404, b"") if path == "/api" else (200, b"null")
 
