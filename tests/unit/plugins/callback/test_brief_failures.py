@@ -68,7 +68,8 @@ def outputs(tmp_path_factory):
     """Run the same failing tasks with both callbacks."""
     place = tmp_path_factory.mktemp("failures")
     programs = {
-        "ssh": "#!/bin/sh\necho 'ssh: the cable is cut' >&2; exit 255\n",
+        # It reads its input first. Otherwise Ansible sometimes reports a broken pipe, and the two runs differ.
+        "ssh": "#!/bin/sh\n[ -t 0 ] || cat >/dev/null\necho 'ssh: the cable is cut' >&2; exit 255\n",
         "library/refusing": MODULE,
         "library/crashing": "#!/bin/sh\necho half a line; echo out of memory >&2; exit 9\n",
     }
