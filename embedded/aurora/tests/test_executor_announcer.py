@@ -2,13 +2,16 @@
 """Tasks as services that others find in ZooKeeper."""
 
 import json
+import multiprocessing
 import queue
 import socket
+import threading
+import time
 from types import SimpleNamespace
 
 import pytest
-from aurora.executor import job
-from aurora.executor.settings import Register, parse
+from aurora.executor import job, reports, task
+from aurora.executor.settings import Register, Settings, parse
 from conftest import Cluster, free_port, until
 
 
@@ -58,7 +61,7 @@ def members(zk, path="/aurora/www/prod/web"):
 
 
 def test_service_is_found_while_it_runs(zk, announce):
-    task = announce()
+    service = announce()
     end = {"host": "agent1", "port": 31000}
     (found,) = until("it is announced", lambda: zk.exists("/aurora/www/prod/web") and members(zk))
     assert found == {
@@ -67,16 +70,16 @@ def test_service_is_found_while_it_runs(zk, announce):
         "additionalEndpoints": {"http": end, "health": end},
         "shard": 3,
     }
-    task.leave()
+    service.leave()
     assert members(zk) == []
 
 
 def test_lost_session_is_replaced(zk, announce, aurora):
-    task = announce()
+    service = announce()
     (before,) = until(
         "it is announced", lambda: zk.exists("/aurora/www/prod/web") and zk.get_children("/aurora/www/prod/web")
     )
-    session = task.client.client_id
+    session = service.client.client_id
     thief = type(zk)(hosts=",".join(f"{host}:{port}" for host, port in zk.hosts), client_id=session)
     thief.start()
     thief.stop()  # which ends the session for both
@@ -156,3 +159,51 @@ def test_zookeeper_without_room_for_more_connections_says_so(announce, aurora, i
         )
     finally:
         crowded.close()
+
+
+KILL = task.Stop(reports.KILLED, "Instructed to kill task.")
+SHUTDOWN = task.Stop(reports.KILLED, "Told to shut down executor.", 4)
+
+
+@pytest.mark.parametrize(
+    ("delay", "stops", "least"),
+    [
+        ("1\n", [KILL, KILL], 1),  # the upstream scheduler repeats a kill
+        ("120", [SHUTDOWN], 1),
+        ("120", [KILL, SHUTDOWN], 1),
+        ("120", [task.Stop("FAILED", "Failed health check!")], 0),
+        ("soon", [KILL], 0),
+        (None, [KILL], 0),
+    ],
+)
+def test_killed_task_leaves_then_serves_on_then_stops(zk, zookeeper, open_path, delay, stops, least):
+    """The delay is set after the task has started, as when a cluster gets its first balancer."""
+    path, sandbox = f"/{open_path.name}/www-data/prod/web", open_path / "sandbox"
+    cmdline = "trap 'date +%s.%N >stopped; exit' TERM; touch ready; while sleep 0.05; do :; done"
+    said = {"task": {"processes": [{"name": "a", "cmdline": cmdline}]}, "announce": {}}
+    config = {
+        "executorConfig": {"data": json.dumps(said)},
+        "job": {"role": "www-data", "environment": "prod", "name": "web"},
+    }
+    given = job.read(json.dumps({"taskId": "t", "slaveHost": "h", "instanceId": 0, "task": config}).encode(), "h")
+    settings = Settings(register=Register(zookeeper.zk, f"/{open_path.name}", delay_file=f"{open_path}/delay"))
+    fork = multiprocessing.get_context("fork")
+    go = fork.Event()
+
+    def execute():
+        made = task.Task(given, str(open_path), settings, lambda *_words: None)
+        threading.Thread(target=lambda: (go.wait(), [made.stop(stop) for stop in stops]), daemon=True).start()
+        assert made.run().message == stops[0].message
+
+    (executor := fork.Process(target=execute, daemon=True)).start()
+    until("it is announced", lambda: (sandbox / "ready").exists() and zk.exists(path) and zk.get_children(path))
+    if delay:
+        (open_path / "delay").write_text(delay)
+    left = []
+    zk.get_children(path, lambda _event: left.append((sandbox / "stopped").exists()))
+    began = time.time()
+    go.set()
+    executor.join(60)
+    assert executor.exitcode == 0
+    assert float((sandbox / "stopped").read_text()) - began >= least
+    assert until("it has left", lambda: left) == [False] or not least

@@ -104,6 +104,10 @@
 - variables: [firewall_undo_after]
   value: "0*([2-9]\\d|[1-9]\\d{2,})"
   is: at least 20 seconds
+# A task may take 70 s more to stop. Schedulers give up a task that takes five minutes (transient_task_state_timeout).
+- variables: [mesos_slave_stop_delay]
+  value: "0*(\\d{1,2}|1[01]\\d|120)"
+  is: a number of seconds from 0 to 120
 - variables: [zookeeper_id]
   value: "0*([1-9]\\d?|1\\d\\d|2[0-4]\\d|25[0-5])"
   is: a number from 1 to 255

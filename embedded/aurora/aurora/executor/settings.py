@@ -22,6 +22,8 @@ class Register(NamedTuple):
     hostname: str = ""
     auth_config: str = ""
     custom_path: bool = False
+    # The seconds between leaving ZooKeeper and stopping. A file and no flag, so that a change reaches tasks that already run.
+    delay_file: str = "/etc/aurora-cluster/aurora-executor-stop-delay"
 
 
 class Images(NamedTuple):
