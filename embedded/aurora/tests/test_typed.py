@@ -151,7 +151,7 @@ def test_servers_of_zookeeper_may_be_listed_as_people_do(aurora, monkeypatch, tm
     entry = {"name": " example", "zk": servers, "zk_port": 2181.0, "scheduler_zk_path": "/aurora/scheduler "}
     (tmp_path / "clusters.json").write_text(json.dumps([entry]))
     monkeypatch.setenv("AURORA_CONFIG_ROOT", str(tmp_path))
-    monkeypatch.setattr(clusters.zookeeper, "connect", connect)
+    monkeypatch.setattr("aurora.common.zookeeper.connect", connect)
     with pytest.raises(aurora.client.Exit, match="ZooKeeper at zk1:2181,zk2:2181 is not responding"):
         clusters.find_scheduler("example")
     assert asked == ["zk1:2181,zk2:2181"]

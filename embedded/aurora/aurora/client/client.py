@@ -8,7 +8,7 @@ import urllib.parse
 from typing import Any
 
 from ..protocol import wire
-from .clusters import clusters, connect, find_scheduler, homes
+from .clusters import clusters, connect, describe_login, find_scheduler, follow_redirect, homes
 from .exit_codes import API_ERROR, AUTH, NETWORK, TIMEOUT, Exit, tell
 
 # Seconds: for a scheduler to be found; for one that has answered, or is not ready, to answer again; for one answer.
@@ -110,7 +110,7 @@ class Api:
 
     def send(self, name: str, body: bytes, redirects: int = 5) -> dict[str, Any]:
         url = self.leader()
-        connection, headers = connect(url)
+        connection, headers = connect(url, self.cluster)
         headers |= {"Content-Type": wire.BINARY, "Accept": wire.BINARY, "User-Agent": self.agent}
         headers |= {"Bypass-Leader-Redirect": "true"} if self.bypass else {}
         try:
@@ -136,13 +136,13 @@ class Api:
         if answer.status == 307:
             if not redirects:
                 raise Unreached(f"Too many redirects from {url}")
-            self.url = urllib.parse.urljoin(f"{url}/api", answer.headers["Location"]).removesuffix("/api")
+            self.url = follow_redirect(self.cluster, url, answer.headers["Location"])
             return self.send(name, body, redirects - 1)
         return self.read(name, answer.status, data, "Authorization" in headers)
 
     def known(self, job: str) -> dict[str, dict[str, Any]]:
         """Return task -> what only the embedded scheduler tells, as its first clients asked for it. Aurora's own refuses this form."""
-        connection, headers = connect(self.leader())
+        connection, headers = connect(self.leader(), self.cluster)
         body = json.dumps({"query": {"jobKeys": job}})
         connection.timeout = ANSWER
         try:
@@ -160,7 +160,7 @@ class Api:
         if status in (401, 403):
             where = urllib.parse.urlsplit(str(self.url)).hostname
             wanted = f"requires authentication: add 'machine {where} login NAME password PASSWORD' to ~/.netrc"
-            refused = f"rejected the credentials for {where} in ~/.netrc"
+            refused = f"rejected {describe_login(self.cluster, where)}"
             raise Exit(AUTH, f"Scheduler {self.url} {refused if login else wanted}")
         if status == 404:
             raise Exit(
