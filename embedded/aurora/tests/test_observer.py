@@ -227,9 +227,10 @@ def test_log_is_read_in_parts(ask, tmp_path):
     logs.mkdir(parents=True)
     (logs / "stdout").write_text("hé<b>\n")
     assert ask("/logdata/new/one/1/stdout") == {"offset": 7, "length": 0}
-    assert ask("/logdata/new/one/1/stdout?offset=0&length=2") == {"offset": 0, "length": 1, "data": "h"}
-    assert ask("/logdata/new/one/1/stdout?offset=1&length=100") == {"offset": 1, "length": 6, "data": "é<b>\n"}
-    assert ask("/filedata/new/.logs/one/1/stdout?offset=7") == {"offset": 7, "length": 0, "data": ""}
+    file = {"size": 7, "inode": (logs / "stdout").stat().st_ino, "head": "hé<b>\n".encode().hex()}
+    assert ask("/logdata/new/one/1/stdout?offset=0&length=2") == {"offset": 0, "length": 1, "data": "h", **file}
+    assert ask("/logdata/new/one/1/stdout?offset=1&length=100") == {"offset": 1, "length": 6, "data": "é<b>\n", **file}
+    assert ask("/filedata/new/.logs/one/1/stdout?offset=7") == {"offset": 7, "length": 0, "data": "", **file}
     assert ask("/download/new/.logs/one/1/stdout") == ask("/file/new/.logs/one/1/stdout") == "hé<b>\n"
     assert "/logdata/" in ask("/logs/new/one/1/stdout")
     assert "stdout" in ask("/browse/new/.logs/one/1")
@@ -239,7 +240,8 @@ def test_log_is_read_in_parts(ask, tmp_path):
 
 def test_letter_that_is_never_whole_is_no_end(tmp_path):
     (tmp_path / "latin").write_bytes(b"caf\xe9")
-    assert files.chunk(files.open_below(tmp_path, ["latin"]), 3, 10) == {"offset": 3, "length": 1, "data": "\ufffd"}
+    found = files.chunk(files.open_below(tmp_path, ["latin"]), 3, 10)
+    assert (found["offset"], found["length"], found["data"]) == (3, 1, "\ufffd")
 
 
 def test_no_link_is_followed(tmp_path):

@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 LIMIT = 256 * 1024  # bytes that one answer has
+HEAD = 128  # bytes at the start of a file that tell it from another file with the same inode
 
 
 def open_below(base: str | Path, parts: Iterable[str]) -> int:
@@ -57,4 +58,7 @@ def chunk(handle: int, offset: int, length: int) -> dict[str, Any]:
         rest = len(decoder.getstate()[0])
         if rest == len(data):  # it will not become more
             text, rest = decoder.decode(b"", final=True), 0
-        return {"offset": offset, "length": len(data) - rest, "data": text}
+        # By these a client that follows a log finds the file again after a rotation.
+        info, head = os.fstat(handle), os.pread(handle, HEAD, 0).hex()
+        identity = {"size": info.st_size, "inode": info.st_ino, "head": head}
+        return {"offset": offset, "length": len(data) - rest, "data": text, **identity}

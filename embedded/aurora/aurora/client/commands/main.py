@@ -11,7 +11,7 @@ import warnings
 from typing import Any, Callable
 
 from ... import VERSION
-from . import cron, first_client, jobs, quota, tasks, updates, uptime
+from . import cron, first_client, jobs, logs, quota, tasks, updates, uptime
 from .command import Command
 from .program import Commands, run
 
@@ -41,6 +41,7 @@ COMMANDS: dict[str, Callable[[Command], None]] = {
     "quota get": quota.get,
     "sla get-job-uptime": uptime.job_uptime,
     "sla get-task-up-count": uptime.task_up_count,
+    "task logs": logs.logs,
     "task run": tasks.run,
     "task scp": tasks.scp,
     "task ssh": tasks.ssh,
@@ -66,6 +67,12 @@ def positive(text: str) -> int:
     return int(text)
 
 
+def lines(text: str) -> int:
+    if not text.strip().isdecimal():
+        raise argparse.ArgumentTypeError(f"expected a number of lines, got {text}")
+    return int(text)
+
+
 def binding(text: str) -> tuple[str, str]:
     name, equals, value = text.partition("=")
     if not (name.strip() and equals):
@@ -87,7 +94,7 @@ def begin() -> None:
 
 def main() -> None:
     types: dict[str, Callable[[str], Any]] = {"number": int, "positive": positive, "binding": binding}
-    types |= {"durations": uptime.durations, "percentiles": uptime.percentiles}
+    types |= {"lines": lines, "durations": uptime.durations, "percentiles": uptime.percentiles}
     table = json.loads(pkgutil.get_data(__package__, "commands.json") or b"")
     listed: Commands = {}
     known = {name: s | ({"type": types[s["type"]]} if "type" in s else {}) for name, s in table["arguments"].items()}

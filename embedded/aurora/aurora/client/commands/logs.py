@@ -1,0 +1,313 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`aurora task logs`: choose the tasks, read their output from the observers, and print it safely."""
+
+import concurrent.futures
+import functools
+import io
+import queue
+import re
+import sys
+import threading
+import time
+from collections.abc import Callable, Iterator
+from typing import Any
+
+from ...common.states import TERMINAL
+from ..exit_codes import AUTH, BAD_CONFIG, BAD_PARAMETER, FAILED, Exit, tell
+from ..log_files import Log
+from ..observers import Observer
+from .command import Command, Task, instance_of, last_event, spans
+from .updates import GOING, summaries
+
+PAUSE = 1.0  # seconds between two requests for news
+LONGEST_LINE = 64 * 1024  # characters that wait for their line end
+COLOUR = re.compile(r"\x1b\[[\d;:]*m")
+CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069\ud800-\udfff]")
+
+
+def make_safe(text: str) -> str:
+    """Drop colours, and spell out other control characters. Also in a pipe, which often ends on a terminal."""
+    if not CONTROL.search(text):
+        return text
+    return CONTROL.sub(lambda found: ascii(found[0])[1:-1], COLOUR.sub("", text).replace("\r\n", "\n"))
+
+
+def id_of(task: Task) -> str:
+    return task["assignedTask"]["taskId"]
+
+
+def describe(task: Task) -> str:
+    reason = last_event(task).get("message")
+    return f"{task['status']}{f' ({reason})' if reason else ''}"
+
+
+def is_placed(task: Task) -> bool:
+    return bool(task["assignedTask"].get("slaveHost"))
+
+
+class Lines:
+    """The text of one process as whole lines, so that the lines of several processes do not mix."""
+
+    def __init__(self, mark: Callable[[], str]) -> None:
+        self.mark, self.rest, self.begun = mark, "", False
+
+    def add(self, text: str) -> str:
+        whole, end, self.rest = (self.rest + text).rpartition("\n")
+        return self.show(whole + end) + (self.flush() if len(self.rest) > LONGEST_LINE else "")
+
+    def flush(self) -> str:
+        text, self.rest = self.rest, ""
+        return self.show(text)
+
+    def end(self) -> str:
+        return self.add("\n") if self.rest or self.begun else ""
+
+    def show(self, text: str) -> str:
+        if not text:
+            return ""
+        text = make_safe(text)
+        if mark := self.mark():
+            text = "\n" * self.begun + mark + text.removesuffix("\n").replace("\n", f"\n{mark}") + "\n"
+        self.begun = not text.endswith("\n")
+        return text
+
+
+class Reader:
+    """The output of one task."""
+
+    def __init__(self, job: "Job", task: Task, tail: int | None) -> None:
+        self.job, self.task, self.tail = job, task, tail
+        self.logs: dict[str, tuple[Log, Lines]] = {}
+        self.said: set[str] = set()
+
+    @functools.cached_property
+    def observer(self) -> Observer:
+        return Observer(self.job.command.cluster, self.task["assignedTask"]["slaveHost"], self.job.scheduler)
+
+    def note(self, text: str, once: bool = False) -> None:
+        if not (once and text in self.said):
+            self.job.note(instance_of(self.task), text)
+        self.said.add(text)
+
+    def list_processes(self) -> dict[str, Any]:
+        """Return name -> latest run of the wanted processes."""
+        found = (self.observer.ask("j", "processes", id_of(self.task)) or {}).get(id_of(self.task))
+        if found is None and self.task["status"] in ("ASSIGNED", "STARTING"):
+            self.note(f"the task is {self.task['status']} and has no output yet", once=True)
+            return {}
+        if found is None:
+            text = (
+                f"agent {self.observer.host} has no sandbox of task {id_of(self.task)}, which is {describe(self.task)}"
+            )
+            raise Exit(FAILED, f"{text}. The task never started, or the agent has removed the sandbox")
+        wanted = self.job.options.process
+        if wanted and wanted not in found:
+            raise Exit(BAD_PARAMETER, f"the task has no process {wanted}; its processes: {', '.join(found)}")
+        return {wanted: found[wanted]} if wanted else found
+
+    def open_log(self, name: str, last_run: int, several: bool) -> tuple[Log, Lines]:
+        def mark() -> str:
+            parts = [str(instance_of(self.task))] * self.job.several + [name] * several
+            return make_safe(f"[{' '.join(parts)}] ") if parts else ""
+
+        ask = functools.partial(self.observer.ask, "filedata", id_of(self.task), ".logs", name)
+        log = Log(ask, self.job.stream, lambda text: self.note(f"process {name}: {text}"))
+        if self.tail is not None:
+            log.seek_tail(last_run, self.tail)
+        return log, Lines(mark)
+
+    def read(self, processes: dict[str, Any], last: bool) -> Iterator[str]:
+        """Yield what is new. last says that no call follows."""
+        for name, run in processes.items():
+            if run["state"] == "WAITING" and not run["process_run"]:
+                continue
+            if name not in self.logs:
+                self.logs[name] = self.open_log(name, run["process_run"], len(processes) > 1)
+            (log, lines), ended, idle = self.logs[name], last or run["state"] != "RUNNING", True
+            for text in log.read(run["process_run"], ended):
+                idle = idle and not text
+                yield lines.end() if text is None else lines.add(text)
+            if ended:
+                yield lines.end()
+            elif idle and not lines.mark():
+                yield lines.flush()
+            if ended and not log.file:
+                self.note(f"process {name} has no file {self.job.stream}: check the destination of its Logger", True)
+        self.tail = None if processes else self.tail  # a process that starts later is new as a whole
+
+
+class Job:
+    """The tasks of the job, as the scheduler last listed them."""
+
+    def __init__(self, command: Command) -> None:
+        self.command, self.options = command, command.options
+        self.stream = "stderr" if self.options.stderr else "stdout"
+        self.code, self.several = 0, False
+        self.note: Callable[[int, str], None] = lambda instance, text: tell(make_safe(f"Instance {instance}: {text}"))
+        self.refresh()
+
+    def refresh(self) -> None:
+        found = self.command.tasks(instanceIds=self.command.instances or [])
+        found.sort(key=lambda task: min((event["timestamp"] for event in task.get("taskEvents", [])), default=0))
+        self.tasks, self.scheduler = {id_of(task): task for task in found}, self.command.api.leader()
+
+    def fail(self, instance: int, error: Exit) -> None:
+        self.note(instance, str(error))
+        self.code = self.code or error.code
+
+    def choose(self) -> dict[int, Task | None]:
+        """Return instance -> the task to begin with, or None if no task of the instance has reached an agent."""
+        by_instance: dict[int, list[Task]] = {}
+        for task in self.tasks.values():
+            by_instance.setdefault(instance_of(task), []).append(task)
+        active = {instance_of(task): task for task in self.tasks.values() if task["status"] not in TERMINAL}
+        if not self.command.instances and any(t["assignedTask"]["task"].get("isService") for t in active.values()):
+            by_instance = {instance: by_instance[instance] for instance in active}  # the others were removed
+        pruned = "The scheduler forgets ended tasks after some time"
+        if not by_instance:
+            raise Exit(BAD_PARAMETER, f"Found no tasks of {self.options.key}. {pruned}")
+        if unknown := {*(self.command.instances or ())} - {*by_instance}:
+            tell(f"Found no tasks of instances {spans(unknown)}. {pruned}")
+            self.code = BAD_PARAMETER
+        chosen: dict[int, Task | None] = {}
+        for instance, tasks in sorted(by_instance.items()):
+            current = active.get(instance, tasks[-1])
+            if is_placed(current) and not self.options.previous:
+                chosen[instance] = current
+            else:
+                chosen[instance] = next((t for t in reversed(tasks) if is_placed(t) and t is not current), None)
+            if shown := chosen[instance]:
+                if shown["status"] in TERMINAL:
+                    self.note(instance, f"task {id_of(shown)} is {describe(shown)}")
+            elif self.options.previous:
+                self.note(instance, f"found no previous task. {pruned}")
+            else:
+                self.note(instance, f"the task is {describe(current)} and has no output yet")
+        if self.options.previous and not any(chosen.values()):
+            self.code = BAD_PARAMETER
+        self.several = len(chosen) > 1 or len(self.command.instances or ()) > 1
+        return chosen
+
+    def print_once(self, chosen: dict[int, Task | None]) -> None:
+        readers = [Reader(self, task, self.options.tail) for task in chosen.values() if task]
+        pool = concurrent.futures.ThreadPoolExecutor(16)  # so that the time-outs of silent agents do not add up
+        try:
+            for reader, processes in [(reader, pool.submit(reader.list_processes)) for reader in readers]:
+                try:
+                    for text in reader.read(processes.result(), last=True):
+                        print(text, end="", flush=True)
+                except Exit as error:
+                    print(*(lines.end() for _log, lines in reader.logs.values()), sep="", end="", flush=True)
+                    self.fail(instance_of(reader.task), error)
+        finally:
+            pool.shutdown(wait=False, cancel_futures=True)
+
+
+class Follower:
+    """One thread asks the scheduler, one for each instance asks observers, and the main thread prints."""
+
+    def __init__(self, job: Job) -> None:
+        self.job, self.has_read = job, False
+        self.work: queue.Queue[Callable[[], object] | BaseException | None] = queue.Queue(16)
+        self.instances: dict[int, tuple[threading.Thread, queue.Queue[Reader | None]]] = {}
+        note = job.note
+        job.note = lambda instance, text: self.work.put(functools.partial(note, instance, text))
+
+    def start(self, function: Callable[..., None], *arguments: Any) -> threading.Thread:
+        def run() -> None:
+            try:
+                function(*arguments)
+            except Exception as error:
+                self.work.put(error)
+
+        thread = threading.Thread(target=run, daemon=True)
+        thread.start()
+        return thread
+
+    def show(self, text: str) -> None:
+        if text:
+            self.work.put(functools.partial(print, text, end="", flush=True))
+
+    def follow_task(self, reader: Reader) -> None:
+        silent, instance = False, instance_of(reader.task)
+        was_over = reader.task["status"] in TERMINAL
+        while True:
+            now = self.job.tasks.get(id_of(reader.task))  # None if the scheduler has pruned the task
+            reader.task, last = now or reader.task, not now or now["status"] in TERMINAL
+            try:
+                for text in reader.read(reader.list_processes(), last):
+                    self.has_read = True
+                    self.show(text)
+                if silent:
+                    reader.note(f"agent {reader.observer.host} responds again")
+                silent = False
+            except Exit as error:
+                if error.code in (AUTH, BAD_CONFIG, BAD_PARAMETER) and not self.has_read:  # waiting would not help
+                    raise Exit(error.code, make_safe(f"Instance {instance}: {error}")) from None
+                if last:
+                    self.job.fail(instance, error)
+                    break
+                if not silent:
+                    reader.note(f"{error}; retrying")
+                silent = True
+            if last:
+                break
+            time.sleep(PAUSE)
+        self.show("".join(lines.end() for _log, lines in reader.logs.values()))
+        if now and last and not was_over:
+            reader.note(f"task {id_of(now)} is {describe(now)}")
+
+    def follow_instance(self, readers: "queue.Queue[Reader | None]") -> None:
+        while reader := readers.get():
+            self.follow_task(reader)
+
+    def add(self, task: Task, tail: int | None) -> None:
+        if (instance := instance_of(task)) not in self.instances:
+            readers: queue.Queue[Reader | None] = queue.Queue()
+            self.instances[instance] = self.start(self.follow_instance, readers), readers
+        self.job.several = self.job.several or len(self.instances) > 1
+        self.instances[instance][1].put(Reader(self.job, task, tail))
+
+    def watch_job(self, chosen: dict[int, Task | None]) -> None:
+        job, idle = self.job, 0
+        known = {name for name, task in job.tasks.items() if is_placed(task)}
+        for task in filter(None, chosen.values()):
+            self.add(task, job.options.tail)
+        while idle < 2:  # twice, because an update may end between the two requests
+            active = any(task["status"] not in TERMINAL for task in job.tasks.values())
+            idle = 0 if active or summaries(job.command, jobKey=job.command.job, updateStatuses=GOING) else idle + 1
+            time.sleep(0 if idle else 2 * PAUSE)
+            job.refresh()
+            for name, task in job.tasks.items():
+                if is_placed(task) and name not in known:
+                    host = task["assignedTask"]["slaveHost"]
+                    job.note(instance_of(task), f"new task {name} on {host}")
+                    known.add(name)
+                    self.add(task, None)
+                    idle = 0
+        for thread, readers in self.instances.values():
+            readers.put(None)
+            thread.join()
+        self.work.put(None)
+
+    def run(self, chosen: dict[int, Task | None]) -> None:
+        self.start(self.watch_job, chosen)
+        while step := self.work.get():
+            if isinstance(step, BaseException):
+                raise step
+            step()
+
+
+def logs(command: Command) -> None:
+    if command.options.follow and command.options.previous:
+        raise Exit(BAD_PARAMETER, "--follow and --previous cannot be combined: a previous task writes nothing new")
+    if isinstance(sys.stdout, io.TextIOWrapper):
+        sys.stdout.reconfigure(errors="backslashreplace")
+    job = Job(command)
+    chosen = job.choose()
+    if command.options.follow:
+        Follower(job).run(chosen)
+    else:
+        job.print_once(chosen)
+    if job.code:
+        sys.exit(job.code)

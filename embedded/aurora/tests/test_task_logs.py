@@ -1,0 +1,209 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`aurora task logs` with the real executor and observers as processes. The test plays Mesos for a scheduler in memory."""
+
+import json
+import os
+import subprocess
+import threading
+from types import SimpleNamespace
+
+import pytest
+from agent import AgentServer, launch
+from aurora.common import web
+from conftest import free_port, until
+from test_executor import SCRIPT, text
+from test_scheduler import SERVICE, end_penalty, offer
+from test_security import certificates
+
+KEY = "example/www-data/prod/talk"
+GO = "until [ -e {} ]; do sleep 0.1; done"
+
+
+class Site:
+    """Two agents whose names do not resolve, and whose observers have different ports."""
+
+    def __init__(self, installed, server, base):
+        self.installed, self.scheduler, self.base = installed, server.scheduler, base
+        self.started, self.agents, self.observers = [], {}, {}
+        self.ports = {host: free_port() for host in ("one.invalid", "two.invalid")}
+        self.entry = {"name": "example", "scheduler_uri": server.url}
+        self.entry["observers"] = {host: f"http://127.0.0.1:{port}" for host, port in self.ports.items()}
+        self.environment = {"PATH": os.environ["PATH"], "HOME": str(base), "AURORA_CONFIG_ROOT": str(base)}
+        self.scheduler.stop_tasks(SERVICE["job"], None, "KILLING")
+
+    def spawn(self, *command, env=None, **more):
+        self.started.append(subprocess.Popen(command, env={**self.environment, **(env or {})}, **more))
+        return self.started[-1]
+
+    def observe(self, host="one.invalid", **settings):
+        options = [f"--mesos-root={self.base}/{host}", "--ip=127.0.0.1", f"--port={self.ports[host]}"]
+        program = self.spawn(
+            self.installed / "usr/sbin/thermos_observer", *options, env=settings, stderr=subprocess.PIPE, text=True
+        )
+        assert any(("also" if settings else "listening") in line for line in program.stderr)
+        self.observers[host] = program
+
+    def create(self, *processes, instances=1, service=True):
+        data = json.dumps({"task": {"finalization_wait": 1, "processes": processes}, "lifecycle": {}})
+        job = {"job": {**SERVICE["job"], "name": "talk"}, "executorConfig": {"name": "AuroraExecutor", "data": data}}
+        self.scheduler.create({**SERVICE, **job, "isService": service}, instances)
+
+    def place(self, host="one.invalid"):
+        """Start the executor of one waiting task."""
+        end_penalty(self.scheduler)
+        self.scheduler.place([offer(host, disk=16.0)])
+        (assigned,) = [task["assignedTask"] for task in self.scheduler.tasks("ASSIGNED")]
+        name = assigned["taskId"]
+        run = self.base / host / f"slaves/s/frameworks/f/executors/thermos-{name}/runs/r"
+        run.mkdir(parents=True)
+        agent = self.agents[name] = AgentServer(launch(text(assigned), name))
+        self.spawn("/usr/bin/python3", "-c", SCRIPT, env=agent.environment(run), stderr=subprocess.DEVNULL)
+        task = SimpleNamespace(name=name, sandbox=run / "sandbox", agent=agent)
+        self.report(task, "TASK_RUNNING")
+        return task
+
+    def report(self, task, state):
+        until(state, lambda: state in task.agent.states())
+        with self.scheduler.changing():
+            self.scheduler.update({"task_id": {"value": task.name}, "state": state})
+
+    def start(self, *words, key=KEY):
+        (self.base / "clusters.json").write_text(json.dumps([self.entry]))
+        with open(self.base / "out", "wb") as out, open(self.base / "err", "wb") as err:
+            return self.spawn(self.installed / "usr/bin/aurora", "task", "logs", key, *words, stdout=out, stderr=err)
+
+    def read(self, name="out"):
+        return (self.base / name).read_bytes().decode()
+
+    def logs(self, *words, key=KEY):
+        return self.start(*words, key=key).wait(100), self.read(), self.read("err")
+
+
+@pytest.fixture
+def site(installed, server, open_path):
+    made = Site(installed, server, open_path)
+    yield made
+    for program in made.started:
+        program.terminate()
+    for program in made.started:
+        program.communicate(timeout=50)
+    for agent in made.agents.values():
+        agent.close()
+
+
+def test_instances_and_processes_are_marked_and_a_silent_agent_is_named(site):
+    talk = r"printf 'a\n\033[31mb\033[0m \033]0;title\007\r\302\233\r\n'; printf oops >&2"
+    site.create({"name": "web", "cmdline": talk}, {"name": "side", "cmdline": "echo s"}, instances=2, service=False)
+    for host in site.ports:
+        site.report(site.place(host), "TASK_FINISHED")
+    site.observe("two.invalid")
+    safe = r"b \x1b]0;title\x07\r\x9b"
+    code, out, err = site.logs()
+    assert (code, out) == (7, f"[1 web] a\n[1 web] {safe}\n[1 side] s\n")
+    assert "Instance 0: The observer of agent one.invalid (http://127.0.0.1:" in err
+    site.observe()
+    assert site.logs("--process=web", "--tail=1")[:2] == (0, f"[0] {safe}\n[1] {safe}\n")
+    assert site.logs("--process=web", "--stderr", key=f"{KEY}/1")[:2] == (0, "oops\n")
+    code, out, err = site.logs("--process=wbe", "--follow")
+    assert (code, out, "has no process wbe; its processes: web, side" in err) == (6, "", True)
+    code, out, err = site.logs("--previous")
+    assert (code, out, "found no previous task. The scheduler forgets ended tasks" in err) == (6, "", True)
+
+
+def test_following_goes_on_across_rotations_runs_tasks_and_an_absent_observer(site):
+    command = f"echo begin; {GO.format('go')}; rm go; for n in $(seq 100); do echo $n; done; printf end; exit 1"
+    logger = {"mode": "rotate", "rotate": {"log_size": 40, "backups": 20}}
+    site.create({"name": "web", "cmdline": command, "logger": logger, "max_failures": 2, "min_duration": 0.1})
+    run = "".join(f"{line}\n" for line in ["begin", *range(1, 101), "end"])
+    for host in site.ports:
+        site.observe(host)
+    first, client = site.place(), site.start("--follow")
+    until("the first line", lambda: site.read() == "begin\n")
+    site.observers["one.invalid"].terminate()
+    until("the agent is named", lambda: "agent one.invalid" in site.read("err"))
+    (first.sandbox / "go").touch()
+    site.observe()
+    until("the second run", lambda: site.read() == f"{run}begin\n")
+    assert (first.sandbox / ".logs/web/0/stdout.1").exists()
+    (first.sandbox / "go").touch()
+    site.report(first, "TASK_FAILED")
+    second = site.place("two.invalid")
+    until("the next task", lambda: site.read() == f"{run}{run}begin\n")
+    with site.scheduler.changing():
+        site.scheduler.stop_tasks({**SERVICE["job"], "name": "talk"}, None, "KILLING")
+    second.agent.kill()
+    site.report(second, "TASK_KILLED")
+    assert (client.wait(100), site.read()) == (0, f"{run}{run}begin\n")
+    assert f"task {first.name} is FAILED" in site.read("err")
+    assert site.logs("--previous", "--tail", "2")[:2] == (0, "100\nend\n")
+
+
+def test_a_crashing_task_is_shown_while_its_successor_waits_and_its_sandbox_may_be_gone(site):
+    site.create({"name": "web", "cmdline": "echo no database >&2; exit 3"})
+    assert site.logs() == (0, "", "Instance 0: the task is PENDING and has no output yet\n")
+    site.report(task := site.place(), "TASK_FAILED")
+    site.observe()
+    code, out, err = site.logs("--stderr")
+    assert (code, out, f"task {task.name} is FAILED" in err) == (0, "no database\n", True)
+    (task.sandbox.parent / "checkpoints/task.json").unlink()
+    code, out, err = site.logs()
+    assert (code, out, f"agent one.invalid has no sandbox of task {task.name}" in err) == (4, "", True)
+
+
+def test_the_login_of_the_scheduler_opens_the_observer_by_tls(site):
+    base = site.base
+    certificates(base)
+    (base / "own.pem").write_text((base / "cert.pem").read_text() + (base / "key.pem").read_text())
+    (base / "logins").write_text(json.dumps({"credentials": [{"principal": "ann", "secret": "right"}]}))
+    door = {"OBSERVER_LOGINS": f"{base}/logins", "OBSERVER_LOGIN_IP": "127.0.0.2"}
+    site.observe(**door, OBSERVER_CERTIFICATE=f"{base}/own.pem")
+    site.create({"name": "web", "cmdline": "echo hello"}, service=False)
+    site.report(site.place(), "TASK_FINISHED")
+    site.entry["observers"] = {"one.invalid": f"http://127.0.0.2:{site.ports['one.invalid']}"}  # redirects to TLS
+    (base / ".netrc").write_text("machine 127.0.0.1 login ann password right")
+    code, out, err = site.logs()
+    assert (code, out, "certificate verify failed" in err) == (7, "", True)
+    site.entry["ca_file"] = "ca.pem"
+    assert site.logs()[:2] == (0, "hello\n")
+    site.entry |= {"login": "ann", "password": "wrong"}
+    code, out, err = site.logs()
+    assert (code, out, "rejected the login ann in" in err) == (30, "", True)
+
+
+@pytest.mark.parametrize(
+    ("scheduler", "status", "said", "logins"),
+    [
+        ("https", 401, "asks for a password without TLS", [False]),
+        ("http", 307, "returned HTTP 307", [False]),
+        ("http", 200, "returned HTTP 200 'a web page'", [False]),
+        ("http", 401, "wrong name or password", [False, True]),
+    ],
+)
+def test_where_the_login_goes(aurora, tmp_path, monkeypatch, scheduler, status, said, logins):
+    from aurora.client import exit_codes, observers
+
+    seen = []
+
+    class Other(web.Handler):
+        def get_j(self, _parts):
+            seen.append("Authorization" in self.headers)
+            self.send(status, "a web page", Location=f"http://127.0.0.1:{self.server.server_port}/j/elsewhere")
+
+    with web.Server(("127.0.0.1", 0), Other) as other:
+        threading.Thread(target=other.serve_forever, args=[0.01], daemon=True).start()
+        entry = {"name": "example", "observer_port": other.server_port, "login": "ann", "password": "right"}
+        (tmp_path / "clusters.json").write_text(json.dumps([entry]))
+        monkeypatch.setenv("AURORA_CONFIG_ROOT", str(tmp_path))
+        monkeypatch.setenv("HOME", str(tmp_path))
+        with pytest.raises(exit_codes.Exit, match=said):
+            observers.Observer("example", "127.0.0.1", f"{scheduler}://127.0.0.1:1").ask("j", "processes", "t")
+        other.shutdown()
+    assert seen == logins
+
+
+def test_a_line_without_an_end_does_not_fill_the_memory(aurora):
+    from aurora.client.commands import logs
+
+    lines = logs.Lines(lambda: "[0] ")
+    assert lines.add("x" * logs.LONGEST_LINE) == ""
+    assert (lines.add("y"), lines.rest) == (f"[0] {'x' * logs.LONGEST_LINE}y\n", "")
