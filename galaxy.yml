@@ -33,7 +33,6 @@ build_ignore:
   - docs/site
   - embedded/*/tests
   - molecule
-  - pyproject.toml
   - requirements-dev.txt
   - site.yml
   - tests

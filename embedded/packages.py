@@ -61,7 +61,7 @@ def is_imported(directory: Path, java: bool) -> bool:
 
 
 def list_packages(directory: Path) -> dict[str, int]:
-    return {path.name: path.stat().st_mtime_ns for path in directory.glob("*.deb")}
+    return {path.name: path.stat().st_mtime_ns for path in directory.glob("*") if path.suffix in (".deb", ".whl")}
 
 
 def run_builds(directory: Path, downloads: Path, java: bool) -> None:

@@ -67,6 +67,11 @@ def test_packages_are_made_in_the_present_directory_and_only_once(user):
     assert "changed=0" in user.run("ansible-playbook", "-i", "localhost,", "aurora.cluster.packages")
     assert list((user.home / ".ansible/collections").rglob("embedded/**/__pycache__")) == []
 
+    collection = user.home / ".ansible/collections/ansible_collections/aurora/cluster"
+    user.run("pip", "wheel", "--quiet", "--no-deps", collection, PYTHONDONTWRITEBYTECODE="1")
+    [by_pip], [by_playbook] = (directory.glob("*.whl") for directory in (user.project, packages))
+    assert by_pip.read_bytes() == by_playbook.read_bytes()
+
 
 def test_missing_compilers_are_named_in_one_message(user):
     programs = user.home / "programs"

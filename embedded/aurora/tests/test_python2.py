@@ -219,9 +219,10 @@ def test_installed_program_reads_a_file_the_same_each_time(installed, tmp_path):
     names = [f"db{i}" for i in range(30)]
     environment = {**os.environ, "HOME": str(tmp_path), "PYTHONHASHSEED": "7"}
 
-    def inspect(expression):
+    def inspect(expression, python=()):
         (tmp_path / "job.aurora").write_text(job(task=TASK.replace("'true'", expression)))
         command = [
+            *python,
             installed / "usr/bin/aurora",
             "job",
             "inspect",
@@ -235,6 +236,8 @@ def test_installed_program_reads_a_file_the_same_each_time(installed, tmp_path):
     assert first.stdout == again.stdout != ""
     environment["PYTHONHASHSEED"] = "8"
     assert inspect(f"','.join(set({names})) + str(hash('shop') % 60)").stdout == first.stdout
+    as_pipx = ("/usr/bin/python3", "-E")
+    assert inspect(f"','.join(set({names})) + str(hash('shop') % 60)", as_pipx).stdout == first.stdout
     seen = inspect("__import__('os').environ.get('PYTHONHASHSEED')")
     assert json.loads(seen.stdout)["task"]["processes"][0]["cmdline"] == "8"  # as for what it starts
     code, said = (done := inspect("'run %s' % __import__('subprocess').check_output('date')")).returncode, done.stderr

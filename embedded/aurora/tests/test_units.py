@@ -137,7 +137,7 @@ def test_status_that_nobody_reads_is_no_error(installed, tmp_path):
 def test_second_build_does_nothing(tmp_path):
     command = ["/usr/bin/python3", str(SOURCE / "build.py"), str(tmp_path)]
     first = subprocess.run(command, capture_output=True, text=True, check=True).stdout
-    assert len(first.splitlines()) == 3
+    assert len(first.splitlines()) == 4  # with the wheel
     before = {p.name: (p.stat().st_mtime_ns, p.read_bytes()) for p in tmp_path.glob("*.deb")}
     assert subprocess.run(command, capture_output=True, text=True, check=True).stdout == ""
     assert {p.name: (p.stat().st_mtime_ns, p.read_bytes()) for p in tmp_path.glob("*.deb")} == before

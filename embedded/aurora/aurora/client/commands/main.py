@@ -83,8 +83,12 @@ def binding(text: str) -> tuple[str, str]:
 def begin() -> None:
     """The installed program. Job files read the same each time: sets have one order, and bytes in a text are a mistake."""
     if MARK not in os.environ:
-        settings = {**os.environ, "PYTHONHASHSEED": "0", MARK: os.environ.get("PYTHONHASHSEED", "")}
-        os.execve(sys.executable, [sys.executable, "-b", *sys.orig_argv[1:]], settings)
+        settings = {**os.environ, MARK: os.environ.get("PYTHONHASHSEED", "")}
+        arguments = sys.orig_argv[1:]
+        if arguments[0] == "-E":  # pipx adds it, and Python would then ignore the seed too
+            del arguments[0]
+            settings = {name: value for name, value in settings.items() if not name.startswith("PYTHON")}
+        os.execve(sys.executable, [sys.executable, "-b", *arguments], {**settings, "PYTHONHASHSEED": "0"})
     os.environ.pop("PYTHONHASHSEED", None)  # which is nothing for programs that are started from here
     if before := os.environ.pop(MARK):
         os.environ["PYTHONHASHSEED"] = before
