@@ -4,6 +4,11 @@
 - name: Check the options
   ansible.builtin.import_playbook: _options.yml
 
+- name: Check --limit
+  ansible.builtin.import_playbook: _within_limit.yml
+  vars:
+    needed: localhost
+
 - name: Schedule backups with a systemd timer
   hosts: "{{ 'localhost' | aurora.cluster._with_whole_values }}"
   connection: local

@@ -16,6 +16,11 @@
           Nothing has been built. build_machine ({{ build_machine }}) is not in the inventory. Correct the variable, or unset it to build on the controller.
       when: build_machine | default('localhost') not in groups['all'] + ['localhost']
 
+- name: Check --limit
+  ansible.builtin.import_playbook: _within_limit.yml
+  vars:
+    needed: "{{ hostvars['localhost'].build_machine | default('localhost') }}"
+
 # Only a second play can read the variable from the inventory, because Ansible has no machine's variables when it chooses those of the first.
 - name: Build archives from a checkout
   hosts: "{{ hostvars['localhost'].build_machine | default('localhost') }}"

@@ -3,6 +3,11 @@
 - name: Check the options
   ansible.builtin.import_playbook: _options.yml
 
+- name: Check --limit
+  ansible.builtin.import_playbook: _within_limit.yml
+  vars:
+    needed: localhost
+
 - name: Build the Mesos and Aurora packages
   hosts: "{{ 'localhost' | aurora.cluster._with_whole_values }}"
   connection: local

@@ -203,6 +203,14 @@ def test_what_concerns_the_whole_cluster_refuses_a_part_of_it_first(tmp_path, na
 
 
 @pytest.mark.ansible
+@pytest.mark.parametrize("name", ["backup_schedule", "build", "bundle", "packages"])
+def test_work_on_the_controller_is_not_skipped_by_a_limit(tmp_path, name):
+    result = play(tmp_path, name, "--limit", "here")
+    said = " ".join(result.stdout.split())
+    assert (result.returncode, "runs on localhost, which --limit leaves out" in said) == (2, True), said
+
+
+@pytest.mark.ansible
 def test_a_restore_of_nothing_is_none(tmp_path):
     """A name that is none was left out, so that everything was stopped and began anew as it was."""
     (tmp_path / "saved").mkdir()
