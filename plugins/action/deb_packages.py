@@ -173,7 +173,7 @@ class ActionModule(Action):
 
         A machine without a network cannot update its lists, and a machine fresh from an image has old lists or none.
         """
-        arguments = {name: given[name] for name in ("packages", "masked", "replaces", "fetch_only")}
+        arguments = {name: given[name] for name in ("packages", "masked", "replaces", "fetch_only", "record")}
         first = ""
         if not given["update"]:
             try:

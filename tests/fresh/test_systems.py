@@ -22,6 +22,7 @@ NOTHING_IS_LEFT = """
 test -z "$(ss --no-header --listening --tcp --udp)"
 test -z "$(find /etc/systemd/system /etc/rc?.d -name apt-cacher-ng.service -o -name 'S*apt-cacher-ng')"
 test ! -e /var/lib/aurora-cluster
+test ! -e /var/lib/aurora-cluster-installed
 test ! -e "/sys/class/net/ac-$CLUSTER"
 """
 

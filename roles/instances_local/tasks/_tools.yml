@@ -4,6 +4,7 @@
     - name: Install missing tools
       aurora.cluster.deb_packages:
         packages: "{{ __instances_local_missing }}"
+        record: false # the tools stay when the machines are removed
   always:
     # After the next boot, it would listen on all addresses. The unit of a package that the user installed is not changed.
     - name: Disable Debian's unit of the package cache
