@@ -75,6 +75,14 @@ def test_clusters_of_earlier_releases_are_asked_for(clone):
     assert (done.stdout.splitlines()[-1], done.returncode) == ("asked", 3)
 
 
+def test_nothing_is_released_if_tests_would_be_left_out(clone):
+    (clone / "tools/left_out.sh").write_text("#!/bin/sh\necho no Python 3.8\n")
+    (clone / "Makefile").write_text("test:\n")
+    git(clone, "commit", "--quiet", "--all", "--message", "Leave out")
+    done = release(clone, "77.1.0")
+    assert (done.returncode, done.stderr.endswith("cannot run them all:\nno Python 3.8\n")) == (1, True), done.stderr
+
+
 def test_nothing_is_released_without_a_version_or_with_changes_that_are_not_committed(clone):
     assert "which version?" in release(clone).stderr
     (clone / "README.md").write_text("")
