@@ -4,12 +4,14 @@
 fill ZOOKEEPER             put some data of a user into ZooKeeper
 cluster ZOOKEEPER MASTER   znodes, agents, frameworks and tasks, asked on a machine that has Aurora's clients
 machine                    lines of the hosts file, and processes of tasks that write the time each second
+installed                  packages, units and drop-ins of the cluster's components
 """
 
 from __future__ import annotations
 
 import hashlib
 import json
+import re
 import subprocess
 import sys
 import time
@@ -20,6 +22,7 @@ from typing import Any
 
 OWN = "/somebody"
 LOGIN = ("digest", "somebody:example")
+OURS = re.compile("aurora|cluster-|mesos|thermos|zookeeper")
 BEATS = "beats"  # the file of a task, a line each second: its process and the time
 
 
@@ -104,6 +107,18 @@ def machine() -> dict[str, object]:
     }
 
 
+def list_installed() -> dict[str, object]:
+    query = ["dpkg-query", "--show", "--showformat=${Package} ${db:Status-Status}\\n"]
+    packages = dict(line.split() for line in subprocess.check_output(query, text=True).splitlines())
+    units = Path("/etc/systemd/system")
+    return {
+        "packages": {name: state for name, state in packages.items() if OURS.match(name) and state == "installed"},
+        "units": {str(unit): "" for unit in units.glob("*.service") if OURS.match(unit.name) and not unit.is_symlink()},
+        "drop-ins": {str(file): "" for file in units.glob("*.service.d/*")},
+    }
+
+
 if __name__ == "__main__":
-    answers: dict[str, Callable[..., dict[str, object]]] = {"fill": fill, "cluster": cluster, "machine": machine}
+    answers: dict[str, Callable[..., dict[str, object]]]
+    answers = {"fill": fill, "cluster": cluster, "machine": machine, "installed": list_installed}
     print(json.dumps(answers[sys.argv[1]](*sys.argv[2:])))
