@@ -8,7 +8,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.aurora.cluster.plugins.module_utils._node_exporter import UNIT
+from ansible_collections.aurora.cluster.plugins.module_utils._node_exporter import PACKAGE, UNIT
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import MACHINE, raw
 
@@ -26,12 +26,13 @@ def find_node_exporters(hostvars: Any, groups: Mapping[str, list[str]], hosts: l
     """Return the machines that are `missing` a node exporter, and the machines where `theirs`, the user's own, has the port."""
     found: dict[str, list[str]] = {"missing": [], "theirs": []}
     for host in hosts if groups.get("cluster_monitoring") else []:
-        if (listening := (raw(hostvars, host).get(MACHINE) or {}).get("listening")) is None:
+        machine = raw(hostvars, host).get(MACHINE) or {}
+        if (listening := machine.get("listening")) is None:
             continue
         port = read(hostvars[host], PORT)
         listeners = [entry for entry in listening if entry["port"] == port and is_node_exporter(entry)]
         if not listeners:
             found["missing"].append(host)
-        elif listeners[0]["unit"] != UNIT:
+        elif listeners[0]["unit"] != UNIT or PACKAGE not in machine.get("our_packages", []):
             found["theirs"].append(host)
     return found

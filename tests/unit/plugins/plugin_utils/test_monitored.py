@@ -91,12 +91,19 @@ def test_a_removed_agent_is_no_target():
 def test_only_a_node_exporter_may_have_the_port(command, unit, state):
     hosts, groups = cluster(cluster_monitoring=1)
     listening = [{"port": 9100, "command": command, "unit": unit, "pid": 1}]
-    hosts["zookeeper1"]["_common_machine"] = {"listening": listening}
+    hosts["zookeeper1"]["_common_machine"] = {"listening": listening, "our_packages": ["prometheus-node-exporter"]}
     found = find_node_exporters(hosts, groups, list(hosts))
     assert [name for name, machines in found.items() if machines] == ([state] if state else [])
     problems = Problems(hosts)
     check_taken_ports("zookeeper1", hosts, groups, {"cluster_monitoring_machine_port": 9100}, listening, problems)
     assert bool(problems.lines()) == (state == "missing")
+
+
+def test_debians_node_exporter_is_the_users_unless_we_installed_it():
+    hosts, groups = cluster(cluster_monitoring=1)
+    listening = [{"port": 9100, "command": "prometheus-node", "unit": "prometheus-node-exporter.service", "pid": 1}]
+    hosts["zookeeper1"]["_common_machine"] = {"listening": listening, "our_packages": ["zookeeper"]}
+    assert find_node_exporters(hosts, groups, list(hosts)) == {"missing": [], "theirs": ["zookeeper1"]}
 
 
 def test_the_units_are_checked_unless_the_run_changed_nothing():
