@@ -150,7 +150,12 @@ def check_values(hosts, groups, known, problems):
             if value.unknown or value.encrypted or value.facts:
                 continue
             if value.final:
-                problems.add(f"cannot evaluate {variable} ({value.reason}): fix the template", host)
+                # Alertmanager and Aurora have templates in the same braces.
+                or_mark = ", or put !unsafe before a text whose {{ }} are for another program"
+                remedy = "fix the template" + or_mark * bool(
+                    re.search("syntax|unexpected", value.reason, re.IGNORECASE)
+                )
+                problems.add(f"cannot evaluate {variable} ({value.reason}): {remedy}", host)
             elif value.late and variable in READ_BY_OTHERS:
                 problems.add(
                     f"{variable} is also read by other machines, so it cannot refer to {' and '.join(value.late)} (defined only "

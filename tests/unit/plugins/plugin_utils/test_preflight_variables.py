@@ -334,3 +334,8 @@ def test_a_flags_own_variable_has_the_flags_form(said_of, value, refused):
         f"mesos_master_registry_store_timeout: invalid value '{value}': expected a number with a unit" in said
     ) is refused
     assert ("mesos_master_registry_store_timeout" in said) is refused
+
+
+def test_a_template_of_another_program_is_sent_to_unsafe(problems_of):
+    (line,) = problems_of(mesos_master_port=Unresolved("Syntax error in template: unexpected '.'", final=True))
+    assert "put !unsafe before" in line
