@@ -50,6 +50,13 @@
           no_log: true
           when: _common_login.username is truthy
 
+        - name: Read the file that has the repository's name
+          ansible.builtin.slurp:
+            src: /etc/apt/sources.list.d/{{ _common_name | lower }}.sources
+          register: _common_source_file
+          failed_when: false
+          no_log: true
+
         - name: Add the repository
           ansible.builtin.deb822_repository:
             name: "{{ _common_name }}"
@@ -59,6 +66,13 @@
             components: "{{ _common_package_source.components | default(omit) }}"
             signed_by: "{{ _common_package_source.signed_by | default(omit) }}"
           register: _common_repository
+          # A file without the module's mark is the user's own entry for this repository.
+          when: _common_source_file.content is undefined or 'X-Repolib-Name' in _common_source_file.content | b64decode
+
+        - name: Name the user's file
+          aurora.cluster.show:
+            lines: ["{{ inventory_hostname }}: your {{ _common_source_file.source }} is used for {{ _common_url }}, and left unchanged."]
+          when: _common_repository is skipped
 
     # apt resolves what it needs before it changes anything, which dpkg does not.
     - name: Use a single package file

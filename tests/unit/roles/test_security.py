@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import base64
 import re
 import stat
 import subprocess
@@ -194,6 +195,15 @@ def test_a_login_to_a_repository_is_for_root_alone():
     source = tasks["Add the repository"]["ansible.builtin.deb822_repository"]
     assert templar.template(trust_as_template(source["uris"][0])) == "https://apt.example.org/mesos/"
     assert templar.template(trust_as_template(source["name"])) == "apt-example-org-mesos-"
+
+
+@pytest.mark.parametrize(("text", "written"), [(None, True), ("X-Repolib-Name: a\n", True), ("Types: deb\n", False)])
+def test_the_users_own_entry_for_a_repository_is_not_overwritten(text, written):
+    [source] = yaml.safe_load((ROLES / "_common/tasks/_package_source.yml").read_text())
+    [task] = [task for task in source["block"][1]["block"] if task["name"] == "Add the repository"]
+    read = {} if text is None else {"content": base64.b64encode(text.encode()).decode()}
+    templar = Templar(DataLoader(), variables={"_common_source_file": read})
+    assert templar.evaluate_conditional(trust_as_template(task["when"])) is written
 
 
 def test_a_login_to_a_download_is_not_shown():
