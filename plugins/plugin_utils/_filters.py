@@ -73,6 +73,7 @@ class FilterModule(Filters):
             "drill_table": _drill.drill_table,
             "agent_names": _endpoints.agent_names,
             "cluster_name": _endpoints.cluster_name,
+            "_list_plain_ports": _endpoints.list_plain_ports,
             "quorum": _endpoints.quorum,
             "_scheduler_addresses": _endpoints.scheduler_addresses,
             "setting": _endpoints.setting,
