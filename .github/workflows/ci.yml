@@ -47,7 +47,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [layouts, embedded, exoscale, hosts, partial, sources, secured, grow, ha, aurora, fresh]
+        part: [layouts, embedded, exoscale, hosts, partial, sources, default, secured, grow, ha, aurora, fresh]
     container: *debian
     steps:
       - *git

@@ -57,7 +57,7 @@ def test_each_part_has_a_nightly_job_and_a_row_on_the_page():
 def test_no_scenario_is_forgotten():
     parts = subprocess.check_output([ROOT / "tools/long_test.sh"], text=True).split()
     scenarios = {path.parent.name for path in ROOT.glob("molecule/*/molecule.yml")}
-    whole_in_make_test = {"cloudstack", "default"}
+    whole_in_make_test = {"cloudstack"}
     assert scenarios - {*parts} == whole_in_make_test
     for name in whole_in_make_test:
         assert [path for path in ROOT.glob(f"molecule/{name}/tests/*.py") if "mark.operation" in path.read_text()] == []

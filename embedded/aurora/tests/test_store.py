@@ -320,6 +320,7 @@ def resident():
     return int(Path("/proc/self/statm").read_text().split()[1]) * resource.getpagesize() / 2**20
 
 
+@pytest.mark.slow
 def test_effort_grows_as_the_number_of_tasks(lead, zk):
     """tests/bench/embedded_aurora.py prints the figures."""
     taken = {}

@@ -5,11 +5,13 @@ from __future__ import annotations
 
 import json
 
+import pytest
 from conftest import CLUSTER
 
 JOB = "example/www-data/prod/hello"
 
 
+@pytest.mark.operation
 def test_a_cluster_gets_from_nothing_to_tls(tmp_path):
     wanted = {"aurora_cluster_security": "tls", "aurora_cluster_secrets_directory": str(tmp_path)}
     run = CLUSTER.play("playbooks/secure.yml", variables=wanted, timeout=1500)
