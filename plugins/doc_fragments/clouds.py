@@ -73,6 +73,23 @@ options:
         type: list
         elements: str
         default: []
+      rules:
+        description: Further ports, and the networks that are allowed to reach them.
+        type: list
+        elements: dict
+        default: []
+        version_added: 1.0.0
+        suboptions:
+          cidrs:
+            description: The networks (CIDRs).
+            type: list
+            elements: str
+            required: true
+          ports:
+            description: TCP ports, and ranges such as V(31000-32000).
+            type: list
+            elements: str
+            required: true
   spread:
     description:
       - Groups of the inventory, such as V(mesos_master), whose machines are kept on different hypervisors. For each such group with at least two

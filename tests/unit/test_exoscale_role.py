@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -80,11 +81,12 @@ def said(done):
 
 @pytest.mark.ansible
 def test_the_sample_says_what_it_would_make(play, double):
-    done = play("playbooks/provision.yml", "--check", "--diff")
+    done = play("playbooks/provision.yml", "--check", "--diff", instances_exoscale_team_cidrs="198.51.100.0/24")
     assert done.returncode == 0, said(done)
     for name in ("zookeeper1", "mesos-master", "mesos-slave1", "mesos-slave2", "aurora-scheduler", "devtools1"):
         assert f"+ {name}:" in said(done)
     assert "tcp 22 from 203.0.113.7/32" in said(done)
+    assert re.findall(r"tcp (\S+) from 198.51.100.0/24", said(done)) == ["1338", "8443"]
     assert writes(double) == []
 
 

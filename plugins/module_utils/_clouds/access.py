@@ -148,12 +148,12 @@ def network_text(cidr):
         return cidr
 
 
-def port_range(text):
+def port_range(text, option="admin_ports"):
     found = re.fullmatch(r"(\d{1,5})(?:-(\d{1,5}))?", str(text))
     first, last = (int(found[1]), int(found[2] or found[1])) if found else (0, 0)
     if not 1 <= first <= last <= 65535:
         raise Problems(
-            [f"admin_ports: {text!r} is not a valid port. Specify a number such as 22 or a range such as 31000-32000."]
+            [f"{option}: {text!r} is not a valid port. Specify a number such as 22 or a range such as 31000-32000."]
         )
     return first, last
 
@@ -246,6 +246,9 @@ class SecurityGroup(Removable):
         # That there are none is told before.
         admins = self.wish["admin_cidrs"] or []
         self.wanted = wanted_rules(admins, self.wish["admin_ports"], peers)
+        for rule in self.wish.get("rules") or []:
+            ports = [port_range(port, "rules") for port in rule["ports"]]
+            self.wanted |= {("tcp", *port, network(cidr)) for port in ports for cidr in rule["cidrs"]}
         if text := open_to_all(admins):
             self.warnings.append(text)
 

@@ -41,6 +41,15 @@ INSTANCES_SPEC = {
             "admin_cidrs": {"type": "list", "elements": "str"},
             "admin_ports": {"type": "list", "elements": "str", "default": ["22"]},
             "peer_cidrs": {"type": "list", "elements": "str", "default": []},
+            "rules": {
+                "type": "list",
+                "elements": "dict",
+                "default": [],
+                "options": {
+                    "cidrs": {"type": "list", "elements": "str", "required": True},
+                    "ports": {"type": "list", "elements": "str", "required": True},
+                },
+            },
         },
     },
     "spread": {"type": "list", "elements": "str", "default": []},

@@ -118,7 +118,7 @@
   value: "\\d+(-\\d+)?"
   is: a port, or a range such as 31000-32000
   commas: true
-- variables: ["*_admin_cidrs", "*_peer_cidrs"]
+- variables: ["*_admin_cidrs", "*_peer_cidrs", "*_team_cidrs"]
   commas: true
 
 - variables: [mesos_slave_attributes]

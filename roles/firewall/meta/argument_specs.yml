@@ -16,6 +16,14 @@ argument_specs:
         type: list
         elements: str
         default: []
+      firewall_team_cidrs:
+        description:
+          - Addresses and networks of the teams that run jobs. They can reach C(aurora_scheduler_tls_port), the observers and the public ports.
+          - This needs C(aurora_scheduler_tls_port), because people without a login could stop a scheduler at its other port.
+        type: list
+        elements: str
+        default: []
+        version_added: 1.0.0
       firewall_public_ports:
         description:
           - TCP ports that are open to everyone, such as the task ports C(31000-32000).

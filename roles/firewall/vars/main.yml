@@ -16,6 +16,11 @@ __firewall_members: "{{ (__firewall_machines | map(attribute='cluster_address', 
 __firewall_allowed: "{{ __firewall_members + __firewall_admins }}"
 __firewall_admins: "{{ 'firewall_admin_cidrs' | aurora.cluster._read }}"
 __firewall_public: "{{ 'firewall_public_ports' | aurora.cluster._read }}"
+__firewall_teams: "{{ 'firewall_team_cidrs' | aurora.cluster._read }}"
+# What the clients need. Without TLS, these ports would show passwords or the output of all tasks.
+__firewall_team_ports: "{{ (([aurora_scheduler_tls_port | default(0)] if 'aurora_scheduler' in group_names else [])
+  + ([hostvars | aurora.cluster.setting(groups, 'mesos_slave_observer_port', inventory_hostname)] if 'mesos_slave' in group_names else []))
+  | map('int') | select if aurora_cluster_security | default('none') == 'tls' else [] }}"
 # Who reaches a scheduler can end it without a login. So a secured one is not public with a range of ports, but only where its port is named.
 __firewall_closed: "{{ [hostvars | aurora.cluster.setting(groups, 'aurora_scheduler_http_port', inventory_hostname) | string]
   | difference(__firewall_public | map('string'))

@@ -24,6 +24,8 @@
           Specify your public key file, or create one with `ssh-keygen -t ed25519`."
       - wrong: "{{ closed and 'instances_cloudstack_admin_cidrs' | aurora.cluster._read | length == 0 }}"
         text: "instances_cloudstack_admin_cidrs is empty, so the machines would be unreachable. List the networks you connect from, such as 203.0.113.7/32."
+      - wrong: "{{ not __instances_cloudstack_has_group and 'instances_cloudstack_team_cidrs' | aurora.cluster._read | length > 0 }}"
+        text: "instances_cloudstack_team_cidrs needs a security group. Without one, unset the variable and give the teams a route or a VPN to the machines."
     closed: "{{ __instances_cloudstack_has_group or instances_cloudstack_public_access | length > 0 }}"
     problems: "{{ checks | selectattr('wrong') | map(attribute='text') | list }}"
 
@@ -52,6 +54,9 @@
           admin_cidrs: "{{ 'instances_cloudstack_admin_cidrs' | aurora.cluster._read }}"
           admin_ports: "{{ instances_cloudstack_admin_ports }}"
           peer_cidrs: "{{ 'instances_cloudstack_peer_cidrs' | aurora.cluster._read }}"
+          rules:
+            - cidrs: "{{ 'instances_cloudstack_team_cidrs' | aurora.cluster._read }}"
+              ports: "{{ instances_cloudstack_team_ports }}"
       register: __instances_cloudstack_done
 
   # Of those that were deployed before another one failed, too.

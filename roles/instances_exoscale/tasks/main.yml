@@ -49,6 +49,9 @@
           admin_cidrs: "{{ 'instances_exoscale_admin_cidrs' | aurora.cluster._read }}"
           admin_ports: "{{ instances_exoscale_admin_ports }}"
           peer_cidrs: "{{ 'instances_exoscale_peer_cidrs' | aurora.cluster._read }}"
+          rules:
+            - cidrs: "{{ 'instances_exoscale_team_cidrs' | aurora.cluster._read }}"
+              ports: "{{ instances_exoscale_team_ports }}"
       register: __instances_exoscale_done
 
   # Of those that were deployed before another one failed, too.

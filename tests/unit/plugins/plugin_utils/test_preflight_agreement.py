@@ -335,6 +335,15 @@ def test_a_network_that_is_none():
     assert "firewall_admin_cidrs: '10.0.0.300/24' does not appear to be" in line
 
 
+def test_teams_need_a_valid_network_and_a_port_with_tls():
+    hosts, groups = cluster()
+    for host in hosts:
+        hosts[host]["firewall_team_cidrs"] = "192.0.2.0/24, office"
+    said = "\n".join(problems_of(hosts, groups))
+    assert "firewall_team_cidrs: 'office' does not appear to be" in said
+    assert "firewall_team_cidrs opens only the scheduler's port with TLS: set aurora_scheduler_tls_port" in said
+
+
 @pytest.mark.parametrize("ports", ["0", 65536, "32000-31000", "31000-99999"])
 def test_public_ports_that_are_none(ports):
     hosts, groups = cluster()

@@ -23,15 +23,15 @@ def cloud(double, monkeypatch):
     return from_options(double.options())
 
 
-def group(cloud, cidrs=("203.0.113.0/24",), ports=("22",)):
+def group(cloud, cidrs=("203.0.113.0/24",), ports=("22",), **more):
     wish = {"name": "blue", "admin_cidrs": list(cidrs), "admin_ports": list(ports), "peer_cidrs": []}
-    found = SecurityGroup(cloud, {}, wish, "blue")
+    found = SecurityGroup(cloud, {}, {**wish, **more}, "blue")
     found.check()
     return found
 
 
 def test_rules_are_few_and_exact(cloud, double):
-    made = group(cloud, ports=["22", "31000-32000"])
+    made = group(cloud, ports=["22", "31000-32000"], rules=[{"cidrs": ["198.51.100.7"], "ports": ["8443"]}])
     made.prepare()
     made.finish([])
     rows = double.cloud.by_name("securitygroup", "blue")["ingressrule"]
@@ -40,6 +40,7 @@ def test_rules_are_few_and_exact(cloud, double):
         "tcp 1-65535 from group blue",
         "tcp 22 from 203.0.113.0/24",
         "tcp 31000-32000 from 203.0.113.0/24",
+        "tcp 8443 from 198.51.100.7/32",
         "udp 1-65535 from group blue",
     ]
     assert {row["account"] for row in rows if "securitygroupname" in row} == {"alice"}
