@@ -180,6 +180,7 @@ import zipfile
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 from ansible_collections.aurora.cluster.plugins.module_utils._jobs.stderr import read_stderr
+from ansible_collections.aurora.cluster.plugins.module_utils._jobs.users import find_missing_users
 
 PYTHON = "/usr/bin/python3"  # as the clients begin
 WANTED = "aurora/client/deploy/isolation.py"  # in the client's archive
@@ -274,6 +275,8 @@ def main() -> None:
     client, step, wanted = Client(module), module.params["step"] or {}, module.params
     if "stderr" in step:
         module.exit_json(changed=False, lines=read_stderr(**step["stderr"]))
+    if "users" in step:
+        module.exit_json(changed=False, missing=find_missing_users(**step["users"]))
     if "id" not in step:
         given = {"keep": step["keep"], **{name: wanted[name] for name in ("cluster", "only", "remove", "limits")}}
         if "archive" not in step:

@@ -22,6 +22,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import Known, effective_value, load_roles
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.values import form_of, is_true, value_problems
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import did_you_mean
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.written import spelling, written_problems
 from jinja2 import pass_context
 from jinja2.runtime import Context, missing
@@ -82,6 +83,8 @@ def _tidy(value: Any, spec: Spec) -> Any:
             return json.loads(value, parse_float=str)
         with contextlib.suppress(TypeError):
             return check_type_dict(value) if value.strip() else {}
+    if spec.get("bytes") and isinstance(value, Mapping):  # YAML's !!binary
+        return {k: v.decode(errors="surrogateescape") if isinstance(v, bytes) else v for k, v in value.items()}
     if spec.get("proxies") and isinstance(value, Mapping):
         return complete_proxies(value)
     if spec.get("type") == "bool" and isinstance(value, str):
@@ -92,6 +95,11 @@ def _tidy(value: Any, spec: Spec) -> Any:
 
 def _convert(value: Any, spec: Spec) -> Any:
     kind = spec.get("type", "str")
+    if keys := spec.get("entries"):
+        return {
+            name: {key: _convert_value(entry.get(key, inner.get("default")), inner) for key, inner in keys.items()}
+            for name, entry in value.items()
+        }
     if kind == "list":
         items = [_convert(item, {"type": spec.get("elements", "raw")}) for item in value]
         return list(dict.fromkeys(items)) if spec.get("commas") else items
@@ -99,9 +107,32 @@ def _convert(value: Any, spec: Spec) -> Any:
     return converters[kind](value) if kind in converters else value
 
 
+def _convert_value(value: Any, spec: Spec) -> Any:
+    return _convert(_remove_tags(_tidy(value, spec)), spec)
+
+
+def _find_entry_problems(name: str, entry: Any, keys: Mapping[str, Spec], known: Known) -> Iterator[str]:
+    if not isinstance(entry, Mapping):
+        yield f"{name}: must be a dictionary with the keys {', '.join(keys)}"
+        return
+    for key, value in entry.items():
+        if key in keys:
+            yield from _find_value_problems(f"{name}.{key}", value, keys[key], known)
+        else:
+            yield f"{name}: unknown key {key} (valid keys: {', '.join(keys)}){did_you_mean(str(key), keys)}"
+    yield from (f"{name}: {key} is missing" for key, spec in keys.items() if "default" not in spec and key not in entry)
+
+
 def find_problems(name: str, value: Any, known: Known) -> list[str]:
     """Return what is wrong with the value of a variable."""
     spec = _find_spec(name, known)
+    found = _find_value_problems(name, value, spec, known)
+    for key, entry in value.items() if "entries" in spec and isinstance(value, Mapping) else ():
+        found += _find_entry_problems(f"{name}.{key}", entry, spec["entries"], known)
+    return found
+
+
+def _find_value_problems(name: str, value: Any, spec: Spec, known: Known) -> list[str]:
     tidied = _tidy(value, spec)
     if spec.get("selects") and not tidied and not isinstance(value, (list, tuple)):
         return [f"{name} is empty, so it selects nothing: specify at least one name, or do not set the variable"]
@@ -130,7 +161,7 @@ def read(variables: Mapping[str, Any], name: str) -> Any:
     if problems := find_problems(name, value, known):
         host = variables.get("inventory_hostname")
         raise InvalidValueError(f"{f'host {host}: ' if host else ''}{'; '.join(problems)}")
-    return _convert(_remove_tags(_tidy(value, spec)), spec)
+    return _convert_value(value, spec)
 
 
 def read_for_run(variables: Mapping[str, Any], name: str) -> Any:

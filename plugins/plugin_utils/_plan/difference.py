@@ -8,6 +8,8 @@ import fnmatch
 import os
 import re
 
+from ansible_collections.aurora.cluster.plugins.module_utils._job_roles import DIRECTORY as JOB_ROLES
+
 RIGHTS = ("owner", "mode")  # differences that do not affect a running daemon
 
 
@@ -99,9 +101,9 @@ def differences(seen: dict) -> list[str]:
         if daemon["unmasked"]:
             found.append(f"to be masked: {', '.join(daemon['unmasked'])}")
     found += [f"{unit} is no longer needed" for unit in seen["unwanted"]]
-    if seen["differs"]:
-        found.append(f"changed: {', '.join(sorted(os.path.basename(path) for path in seen['differs']))}")
-    return found
+    if files := [os.path.basename(path) for path in seen["differs"] if not path.startswith(f"{JOB_ROLES}/")]:
+        found.append(f"changed: {', '.join(sorted(files))}")
+    return found + seen.get("job_roles", {}).get("changes", [])
 
 
 def runs_on(seen: dict) -> bool:

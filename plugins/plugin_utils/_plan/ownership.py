@@ -24,7 +24,7 @@ OUR_BUILD = "+embedded"
 def explain_conflicts(component: str, seen: Seen) -> str:
     """Return why a component cannot be installed without replacing something of the user's, or ""."""
     ownership = seen.get("ownership") or {}
-    found = [*map(explain_conflict, ownership.get("conflicts", []))]
+    found = [*map(explain_conflict, ownership.get("conflicts", [])), *seen.get("job_roles", {}).get("conflicts", [])]
     for program in [] if ownership.get("deployed", True) else seen["wanted"].get("programs", []):
         name, wanted = program.get("name", ""), program.get("version") or "*"
         if name not in ownership["their_packages"] or TAKEN_OVER.search(name):

@@ -18,6 +18,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.inventor
     check_inventory,
     misspelt_groups,
 )
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.job_roles import check_job_roles
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.names import check_left_out, check_named
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.receivers import check_receivers
@@ -55,6 +56,7 @@ def inventory_problems(hostvars, groups, chosen):
     check_archives(hosts, groups, known, problems)
     check_names(names, known, problems, warnings)
     check_role_variables(hosts, groups, known, problems)
+    check_job_roles(hosts, groups, known.defaults, problems, warnings)
     check_receivers(hosts, groups, problems)
     check_attributes(hosts, groups, warnings)
     check_sources(hosts, groups, known, problems)

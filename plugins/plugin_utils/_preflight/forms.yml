@@ -176,6 +176,28 @@
   value: "[^\\s=:][^\\x00-\\x1f\\\\]*"
   is: >-
     a comma-separated list of Shiro permissions, such as thrift.AuroraSchedulerManager:*:www-data
+- variables: [aurora_cluster_logins]
+  name: "(?a)(?!(operator|True|False)$)\\w[\\w.@+-]*"
+  name_is: a user name (ASCII letters, digits and . @ + _ - only) other than operator; put yes, no, on and off in quotes
+  value: '(?!\s)[^\x00-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff]+(?<!\s)'
+  is: a single-line password in quotes, without spaces or a line break at either end
+  secret: true
+# A role is the name of a Unix user, and Shiro ignores case.
+- variables: [aurora_cluster_job_roles]
+  name: "(?!root$)[a-z_][a-z0-9_-]{0,30}"
+  name_is: a user name other than root, with at most 31 lowercase letters, digits, '_' and '-', that does not start with a digit or '-'
+- variables: ["aurora_cluster_job_roles.*.uid"]
+  value: "(?!65535$)([1-9]\\d{0,8}|1\\d{9})"
+  is: a user id from 1 to 1999999999, other than 65535
+- variables: ["aurora_cluster_job_roles.*.secrets"]
+  name: "(?a)(?!(True|False)$)\\w[\\w.-]{0,199}"
+  name_is: a file name of ASCII letters, digits, '.', '_' and '-' that does not start with '.' or '-'; put yes, no, on and off in quotes
+  value: "(?s).*"
+  is: a string (put it in quotes)
+  secret: true
+- variables: ["aurora_cluster_job_roles.*.directories"]
+  value: "(/+(?!\\.\\.?(/|$))[^/\\s\"'$%\\\\\\x00]+)+/*"
+  is: an absolute path on the agents with no spaces, quotes, $, % or '..'
 # Mesos passes over an action that it does not know, and everybody may do what it was to forbid.
 - variables: [mesos_master_acls]
   name: >-

@@ -10,6 +10,7 @@ from typing import NamedTuple
 from ..common.image_forms import wrong_name, wrong_parameter, wrong_path
 from .inside import Inside, Volume
 from .job import Assignment, JobError, _plain
+from .role import Declared
 from .settings import Settings
 from .store import Store, Unpacked
 
@@ -104,7 +105,9 @@ def parameters(given: Iterable[Parameter]) -> tuple[list[Volume], dict[str, str]
     return volumes, variables
 
 
-def enter(given: Assignment, run: str, settings: Settings, stopped: Callable[[], object]) -> Inside:
+def enter(
+    given: Assignment, run: str, settings: Settings, stopped: Callable[[], object], declared: Declared | None = None
+) -> Inside:
     """Return the sandbox of a task that has an image. It takes long where the image is new here."""
     image, chosen = wanted(given), settings.images
     if image.brought:
@@ -120,4 +123,5 @@ def enter(given: Assignment, run: str, settings: Settings, stopped: Callable[[],
         )
     role, variables = settings.user_of(given.role), {**found.variables, **image.variables}
     memory = given.job.task.resources.ram
-    return Inside(run, role, settings.preserve_env, found.files, image.volumes, variables, chosen.mount_point, memory)
+    contents = found.files, image.volumes, variables
+    return Inside(run, role, settings.preserve_env, *contents, chosen.mount_point, memory, declared)

@@ -9,7 +9,9 @@ import pwd
 from pathlib import Path
 from typing import Any
 
+from ..common.job_roles import PRIVATE
 from .job import JobError
+from .role import Declared
 
 
 def executors() -> dict[str, str]:
@@ -22,13 +24,14 @@ class Sandbox:
 
     image: Path | None = None  # whose files its commands see instead of the agent's
 
-    def __init__(self, run: str, role: str, preserve_env: bool = False) -> None:
+    def __init__(self, run: str, role: str, preserve_env: bool = False, declared: Declared | None = None) -> None:
         """role is the name of the user; an empty one stands for who runs this program."""
         try:
             self.user = pwd.getpwnam(role) if role else pwd.getpwuid(os.geteuid())
         except KeyError:
             raise JobError(f"Task started with unknown user. User {role} does not exist on this agent.") from None
         self.run, self.path = Path(run), Path(run) / "sandbox"
+        self.declared = declared
         self.places = [self.path]  # where the task writes
         self.inherited = executors() if preserve_env else {"PATH": os.environ.get("PATH", os.defpath)}
         try:
@@ -38,13 +41,16 @@ class Sandbox:
                 os.chown(self.run, -1, self.user.pw_gid)
             self.run.chmod(0o750 if role else 0o755)
             (self.run / "checkpoints").mkdir(exist_ok=True)
+            if declared:
+                (self.run / PRIVATE).touch()
         except OSError as error:
             raise JobError(f"Failed to initialize sandbox: {error}") from None
 
     def environment(self) -> dict[str, str]:
         name = self.user.pw_name
         own = {"HOME": str(self.path), "USER": name, "LOGNAME": name, "MESOS_SANDBOX": str(self.run)}
-        return {**self.inherited, **own}
+        secrets = {"AURORA_SECRETS": str(self.declared.secrets)} if self.declared else {}
+        return {**self.inherited, **own, **secrets}
 
     def identity(self) -> dict[str, Any]:
         """Return what makes subprocess run a command as the task's user."""

@@ -24,7 +24,8 @@ def test_the_roles_own_defaults_are_as_they_have_to_be():
 
 def test_every_form_is_of_a_variable():
     patterns = [pattern for form in KNOWN.forms for pattern in form["variables"]]
-    assert [pattern for pattern in patterns if not fnmatch.filter(KNOWN.options, pattern)] == []
+    inner = [f"{name}.x.{key}" for name, spec in KNOWN.options.items() for key in spec.get("entries", ())]
+    assert [pattern for pattern in patterns if not fnmatch.filter([*KNOWN.options, *inner], pattern)] == []
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,126 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Compare and create the users and directories of job roles on an agent. They hold a team's data, so they are never changed or removed.
+
+`roles` is name -> uid and directories. The secrets and logins are ordinary files of the component, below DIRECTORY.
+"""
+
+from __future__ import annotations
+
+import grp
+import json
+import os
+import pwd
+import stat
+from collections.abc import Callable, Collection, Mapping
+from typing import Any
+
+from ansible_collections.aurora.cluster.plugins.module_utils._ownership import read_text
+
+# The executor and the observer read these paths too: embedded/aurora/aurora/common/job_roles.py.
+DIRECTORY = "/etc/aurora-cluster/job-roles"
+ROLES, LOGINS, SECRETS = (f"{DIRECTORY}/{name}" for name in ("roles.json", "logins.json", "secrets"))
+
+
+def _find(database: Callable[[Any], Any], key: object) -> Any:
+    try:
+        return database(key)
+    except KeyError:
+        return None
+
+
+def _find_user_conflict(name: str, uid: int) -> str:
+    user, holder = _find(pwd.getpwnam, name), _find(pwd.getpwuid, uid)
+    if user and user.pw_uid != uid:
+        return f"the user {name} has the id {user.pw_uid}, not {uid}. Set uid to the user's id, or change the id of the user and its files"
+    if holder and holder.pw_name != name:
+        return f"the id {uid} belongs to the user {holder.pw_name}. Choose another uid"
+    if user:
+        return ""
+    group, holder = _find(grp.getgrnam, name), _find(grp.getgrgid, uid)
+    if group and group.gr_gid != uid:
+        return (
+            f"the group {name} has the id {group.gr_gid}, not {uid}. Choose another name, or create the user yourself"
+        )
+    if holder and holder.gr_name != name:
+        return f"the id {uid} belongs to the group {holder.gr_name}. Choose another uid, or create the user yourself"
+    return ""
+
+
+def _find_directory_conflict(path: str, uid: int) -> str:
+    try:
+        status = os.stat(path)
+    except OSError as error:
+        absent = isinstance(error, FileNotFoundError) and not os.path.islink(path)
+        return "" if absent else f"cannot use {path} ({error.strerror}). Choose another directory"
+    if not stat.S_ISDIR(status.st_mode):
+        return f"{path} is not a directory. Choose another path"
+    if status.st_uid != uid:
+        return f"{path} already exists and belongs to the id {status.st_uid}. Choose another directory, or run: chown {uid} {path}"
+    return ""
+
+
+def find_conflicts(roles: Mapping[str, Any]) -> list[str]:
+    """Return an error for each user, group or directory that is in a role's way."""
+    found = []
+    for name, role in roles.items():
+        errors = [_find_user_conflict(name, role["uid"])]
+        errors += [_find_directory_conflict(path, role["uid"]) for path in role["directories"]]
+        found += [f"aurora_cluster_job_roles.{name}: {error}." for error in errors if error]
+    return found
+
+
+def find_new_users(roles: Mapping[str, Any]) -> list[str]:
+    return [name for name in roles if not _find(pwd.getpwnam, name)]
+
+
+def find_new_directories(roles: Mapping[str, Any]) -> dict[str, str]:
+    """Return path -> role."""
+    return {path: name for name, role in roles.items() for path in role["directories"] if not os.path.lexists(path)}
+
+
+def find_stale(roles: Mapping[str, Any], files: Collection[str]) -> list[str]:
+    """Return what is left of removed roles, secrets and logins. files: the paths of the wanted files."""
+    wanted = {*files, *(f"{SECRETS}/{name}" for name in roles), *([SECRETS] if roles else [])}
+    found = [f"{place}/{name}" for place, inner, names in os.walk(DIRECTORY) for name in (*inner, *names)]
+    return sorted({*found} - wanted)
+
+
+def create_user(run: Callable[..., tuple[int, str, str]], name: str, uid: int) -> None:
+    """Create a user who cannot log in, and its group with the same id. Raises OSError."""
+    lines = [f"g {name} {uid}", f'u {name} {uid}:{uid} "Aurora job role" /nonexistent /usr/sbin/nologin']
+    _status, _output, errors = run(["systemd-sysusers", "--inline", *lines])
+    # If the id is taken, systemd-sysusers chooses another id and succeeds.
+    if getattr(_find(pwd.getpwnam, name), "pw_uid", None) != uid:
+        raise OSError(f"Cannot create the user {name} with the id {uid}: {errors.strip()}")
+
+
+def _read_deployed() -> dict[str, Any]:
+    try:
+        return dict(json.loads(read_text(ROLES)))
+    except (ValueError, TypeError):
+        return {}
+
+
+def _name_file(path: str) -> str:
+    role, _slash, secret = path.removeprefix(f"{SECRETS}/").partition("/")
+    if role and secret:
+        return f"secret {role}/{secret}"
+    return {ROLES: "the list of job roles", LOGINS: "the observer's logins"}.get(path, path)
+
+
+def describe_changes(roles: Mapping[str, Any], files: Collection[str], differs: Mapping[str, str]) -> list[str]:
+    """Return the changes for the plan. differs: path -> how a wanted file differs."""
+    deployed, new, directories = _read_deployed(), find_new_users(roles), find_new_directories(roles)
+    found = [
+        f"job role {name}: {'new' if name in new else 'adopts the'} user {name} ({role['uid']})"
+        for name, role in roles.items()
+        if name in new or name not in deployed
+    ]
+    found += [f"job role {name}: new directory {path}" for path, name in directories.items()]
+    found += [f"job role {name} is removed (its user and data stay)" for name in deployed if name not in roles]
+    words = {"missing": "new", "content": "changed"}
+    ours = {path: how for path, how in differs.items() if path.startswith(f"{DIRECTORY}/")}
+    found += [f"{words.get(how, f'wrong {how}')}: {_name_file(path)}" for path, how in ours.items()]
+    stale = find_stale(roles, files)
+    return found + [f"removed: {_name_file(path)}" for path in stale if not os.path.isdir(path)]
