@@ -114,7 +114,7 @@ def test_all_errors_are_told_with_file_and_line(many):
         "c.aurora",
         "d.aurora",
     ]
-    assert "www-data/prod/web: unbound variables: seconds" in errors[3]
+    assert "www-data/prod/web: unbound variables: seconds (set NAME: VALUE in jobs_bind," in errors[3]
     assert "max_total_failures must be less than the number of instances" in errors[4]
     many.bind = {"seconds": "60"}
     del many.texts["a.aurora"], many.texts["b.aurora"], many.texts["d.aurora"], many.texts["e.aurora"]

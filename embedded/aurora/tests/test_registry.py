@@ -71,6 +71,6 @@ def test_image_that_is_bound_by_hand_needs_no_registry(job_file, registry):
 
 def test_image_that_the_registry_does_not_have_is_told(job_file, registry):
     with pytest.raises(
-        job_file.error, match=r"failed to get the digest of library/nginx:2 from \S+: .*404.*--bind 'docker\.image"
+        job_file.error, match=r"failed to get the digest of library/nginx:2 from \S+: .*404.*bind docker\.image.*--bind"
     ):
         job_file(JOB.replace("1.25", "2"))

@@ -176,6 +176,7 @@ def test_the_login_of_the_scheduler_opens_the_observer_by_tls(site):
         ("https", 401, "asks for a password without TLS", [False]),
         ("http", 307, "returned HTTP 307", [False]),
         ("http", 200, "returned HTTP 200 'a web page'", [False]),
+        ("http", 403, "the job is of another role", [False]),
         ("http", 401, "wrong name or password", [False, True]),
     ],
 )
@@ -202,8 +203,8 @@ def test_where_the_login_goes(aurora, tmp_path, monkeypatch, scheduler, status, 
 
 
 def test_a_line_without_an_end_does_not_fill_the_memory(aurora):
-    from aurora.client.commands import logs
+    from aurora.client.commands import terminal
 
-    lines = logs.Lines(lambda: "[0] ")
-    assert lines.add("x" * logs.LONGEST_LINE) == ""
-    assert (lines.add("y"), lines.rest) == (f"[0] {'x' * logs.LONGEST_LINE}y\n", "")
+    lines = terminal.Lines(lambda: "[0] ")
+    assert lines.add("x" * terminal.LONGEST_LINE) == ""
+    assert (lines.add("y"), lines.rest) == (f"[0] {'x' * terminal.LONGEST_LINE}y\n", "")

@@ -93,13 +93,10 @@ CLUSTER: dict[str, Any] = {
     "cluster": NAME,
     "--bypass_leader_redirect --bypass-leader-redirect": {"action": "store_true"},
 }
-HOSTS = {"--hosts": {"metavar": "HOST,HOST"}, "--filename": {"help": "file with one host per line"}, **CLUSTER}
+HOSTS = {"--hosts": {"metavar": "HOST,HOST"}, "--filename": {"metavar": "FILE"}, **CLUSTER}
 FILTERS: dict[str, Any] = {"role": {"nargs": "?", **NAME}, "job": {"nargs": "?", **NAME}}
 FILTERS |= {"--shards": {"metavar": "0,1", "type": numbers}, "--states": {"default": "RUNNING"}}
-FILTERS["--force"] = {
-    "action": "store_true",
-    "help": "ignored; accepted for compatibility with the Apache Aurora client",
-}
+FILTERS["--force"] = {"action": "store_true"}
 FORMAT = {"-l --listformat": {"dest": "format", "default": "%role%/%name%/%instanceId% %status%"}}
 TIME, SHARE = {"metavar": "1d3h45m", "type": uptime.duration}, {"metavar": "PERCENT", "type": uptime.percentage}
 GROUPING: dict[str, Any] = {"--grouping": {"choices": ["by_host", "none"], "default": "by_host"}}

@@ -14,7 +14,7 @@ from ...protocol.structures import ENUMERATIONS
 from ..client import Api
 from ..clusters import clusters
 from ..exit_codes import API_ERROR, BAD_CONFIG, BAD_PARAMETER, FAILED, TIMEOUT, Exit, tell
-from ..job_files import describe, hooks
+from ..job_files import hooks
 
 Task = dict[str, Any]
 ACTIVE = [state for state in ENUMERATIONS["ScheduleStatus"] if state not in (*TERMINAL, "INIT")]
@@ -51,8 +51,22 @@ def instance_of(task: Task) -> int:
     return task["assignedTask"]["instanceId"]
 
 
+def created(task: Task) -> int:
+    return min((event["timestamp"] for event in task.get("taskEvents", [])), default=0)
+
+
 def last_event(task: Task) -> dict[str, Any]:
     return max(reversed(task.get("taskEvents") or [{}]), key=lambda event: event.get("timestamp", 0))
+
+
+def group_by_instance(tasks: list[Task], removed: bool = False) -> dict[int, list[Task]]:
+    """Return instance -> its tasks, the current one last. A running service's instances without an active task were removed."""
+    groups: dict[int, list[Task]] = {}
+    for task in sorted(tasks, key=lambda task: (instance_of(task), task["status"] not in TERMINAL, created(task))):
+        groups.setdefault(instance_of(task), []).append(task)
+    active = {instance: found for instance, found in groups.items() if found[-1]["status"] not in TERMINAL}
+    is_service = any(found[-1]["assignedTask"]["task"].get("isService") for found in active.values())
+    return active if is_service and not removed else groups
 
 
 class Command:
@@ -103,6 +117,8 @@ class Command:
 
     def read(self) -> Any:
         """The job of the file, with the tier that the scheduler has for it."""
+        from ..job_files import describe  # here and below, because most commands need no job schema
+
         job = self.loaded
         for note in describe.notes(job.data):
             tell(note)
@@ -110,6 +126,8 @@ class Command:
 
     def made(self, make: Callable[..., dict[str, Any]], *arguments: Any) -> dict[str, Any]:
         """What describe.configuration or describe.settings make of the job."""
+        from ..job_files import describe
+
         try:
             return make(*arguments)
         except describe.JobError as error:
@@ -117,6 +135,8 @@ class Command:
 
     def configuration(self, loaded: Any) -> dict[str, Any]:
         """The JobConfiguration of a job of a file, as this cluster takes it."""
+        from ..job_files import describe
+
         return self.made(
             describe.configuration, loaded.data, loaded.ports, clusters().get(self.cluster, {}).get("images")
         )

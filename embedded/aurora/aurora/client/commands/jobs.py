@@ -11,7 +11,8 @@ from typing import Any
 from ...common.states import KEY, TERMINAL
 from ..clusters import clusters
 from ..exit_codes import BAD_PARAMETER, FAILED, TIMEOUT, Exit, tell, wait
-from .command import ACTIVE, Command, Task, instance_of, moment, spans
+from .command import ACTIVE, Command, Task, group_by_instance, instance_of, last_event, moment, spans
+from .terminal import make_safe
 
 SETTLED = ("RUNNING", "KILLING", "RESTARTING", "PREEMPTING", "DRAINING", "PARTITIONED", *TERMINAL)
 UNITS = {"numCpus": ("cpus", ""), "ramMb": ("ram", " MB"), "diskMb": ("disk", " MB"), "numGpus": ("gpus", "")}
@@ -76,6 +77,8 @@ def open_(command: Command) -> None:
 
 
 def status(command: Command) -> None:
+    if command.options.brief and command.options.write_json:
+        raise Exit(BAD_PARAMETER, "--brief and --write-json cannot be combined")
     exact = len(command.parts) == 3 and not set("*?[") & {*command.options.key}
     keys = [dict(zip(KEY, command.parts, strict=True))] if exact else command.matching(command.api)
     jobs: list[dict[str, Any]] = []
@@ -97,6 +100,8 @@ def status(command: Command) -> None:
         print(json.dumps(jobs or nothing, indent=2))
     elif not jobs:
         raise Exit(BAD_PARAMETER, f"Found no jobs matching {command.options.key}")
+    elif command.options.brief:
+        show_briefly(jobs)
     else:
         for title, found in ((title, job[title]) for job in jobs for title in ("active", "inactive")):
             print(f"{title.capitalize()} tasks ({len(found)}):")
@@ -111,6 +116,23 @@ def complete(tasks: list[Task], known: dict[str, Task]) -> None:
             task.setdefault(name, value)
         for event in task["taskEvents"]:
             event.setdefault("message", None)
+
+
+def show_briefly(jobs: list[dict[str, Any]]) -> None:
+    """Print a table with the current task of each instance. Only the last column can have blanks."""
+    rows = [["INSTANCE", "STATUS", "SINCE", "HOST", "PORTS", "FAILURES", "REASON"]]
+    for job in jobs:
+        for instance, tasks in group_by_instance(job["active"] + job["inactive"]).items():
+            task, assigned, event = tasks[-1], tasks[-1]["assignedTask"], last_event(tasks[-1])
+            ports = ",".join(f"{name}={port}" for name, port in sorted((assigned.get("assignedPorts") or {}).items()))
+            failures = sum(one["status"] == "FAILED" for one in tasks)
+            reason = " ".join((task.get("pendingReason") or event.get("message") or "").split())
+            where = [assigned.get("slaveHost") or "-", ports or "-"]
+            since = moment(event.get("timestamp", 0))
+            rows.append([f"{job['job']}/{instance}", task["status"], since, *where, str(failures), reason])
+    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
+    for row in rows:
+        print(make_safe("  ".join(map(str.ljust, row, widths)).rstrip()))
 
 
 def show(task: Task) -> None:

@@ -5,7 +5,6 @@ import concurrent.futures
 import functools
 import io
 import queue
-import re
 import sys
 import threading
 import time
@@ -16,20 +15,11 @@ from ...common.states import TERMINAL
 from ..exit_codes import AUTH, BAD_CONFIG, BAD_PARAMETER, FAILED, Exit, tell
 from ..log_files import Log
 from ..observers import Observer
-from .command import Command, Task, instance_of, last_event, spans
+from .command import Command, Task, created, group_by_instance, instance_of, last_event, spans
+from .terminal import Lines, make_safe
 from .updates import GOING, summaries
 
 PAUSE = 1.0  # seconds between two requests for news
-LONGEST_LINE = 64 * 1024  # characters that wait for their line end
-COLOUR = re.compile(r"\x1b\[[\d;:]*m")
-CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069\ud800-\udfff]")
-
-
-def make_safe(text: str) -> str:
-    """Drop colours, and spell out other control characters. Also in a pipe, which often ends on a terminal."""
-    if not CONTROL.search(text):
-        return text
-    return CONTROL.sub(lambda found: ascii(found[0])[1:-1], COLOUR.sub("", text).replace("\r\n", "\n"))
 
 
 def id_of(task: Task) -> str:
@@ -43,33 +33,6 @@ def describe(task: Task) -> str:
 
 def is_placed(task: Task) -> bool:
     return bool(task["assignedTask"].get("slaveHost"))
-
-
-class Lines:
-    """The text of one process as whole lines, so that the lines of several processes do not mix."""
-
-    def __init__(self, mark: Callable[[], str]) -> None:
-        self.mark, self.rest, self.begun = mark, "", False
-
-    def add(self, text: str) -> str:
-        whole, end, self.rest = (self.rest + text).rpartition("\n")
-        return self.show(whole + end) + (self.flush() if len(self.rest) > LONGEST_LINE else "")
-
-    def flush(self) -> str:
-        text, self.rest = self.rest, ""
-        return self.show(text)
-
-    def end(self) -> str:
-        return self.add("\n") if self.rest or self.begun else ""
-
-    def show(self, text: str) -> str:
-        if not text:
-            return ""
-        text = make_safe(text)
-        if mark := self.mark():
-            text = "\n" * self.begun + mark + text.removesuffix("\n").replace("\n", f"\n{mark}") + "\n"
-        self.begun = not text.endswith("\n")
-        return text
 
 
 class Reader:
@@ -147,8 +110,7 @@ class Job:
         self.refresh()
 
     def refresh(self) -> None:
-        found = self.command.tasks(instanceIds=self.command.instances or [])
-        found.sort(key=lambda task: min((event["timestamp"] for event in task.get("taskEvents", [])), default=0))
+        found = sorted(self.command.tasks(instanceIds=self.command.instances or []), key=created)
         self.tasks, self.scheduler = {id_of(task): task for task in found}, self.command.api.leader()
 
     def fail(self, instance: int, error: Exit) -> None:
@@ -157,12 +119,7 @@ class Job:
 
     def choose(self) -> dict[int, Task | None]:
         """Return instance -> the task to begin with, or None if no task of the instance has reached an agent."""
-        by_instance: dict[int, list[Task]] = {}
-        for task in self.tasks.values():
-            by_instance.setdefault(instance_of(task), []).append(task)
-        active = {instance_of(task): task for task in self.tasks.values() if task["status"] not in TERMINAL}
-        if not self.command.instances and any(t["assignedTask"]["task"].get("isService") for t in active.values()):
-            by_instance = {instance: by_instance[instance] for instance in active}  # the others were removed
+        by_instance = group_by_instance([*self.tasks.values()], removed=bool(self.command.instances))
         pruned = "The scheduler forgets ended tasks after some time"
         if not by_instance:
             raise Exit(BAD_PARAMETER, f"Found no tasks of {self.options.key}. {pruned}")
@@ -170,8 +127,8 @@ class Job:
             tell(f"Found no tasks of instances {spans(unknown)}. {pruned}")
             self.code = BAD_PARAMETER
         chosen: dict[int, Task | None] = {}
-        for instance, tasks in sorted(by_instance.items()):
-            current = active.get(instance, tasks[-1])
+        for instance, tasks in by_instance.items():
+            current = tasks[-1]
             if is_placed(current) and not self.options.previous:
                 chosen[instance] = current
             else:
@@ -207,7 +164,8 @@ class Follower:
     """One thread asks the scheduler, one for each instance asks observers, and the main thread prints."""
 
     def __init__(self, job: Job) -> None:
-        self.job, self.has_read = job, False
+        self.job = job
+        self.hopeful: set[int] = set()  # instances without an error that waiting cannot cure
         self.work: queue.Queue[Callable[[], object] | BaseException | None] = queue.Queue(16)
         self.instances: dict[int, tuple[threading.Thread, queue.Queue[Reader | None]]] = {}
         note = job.note
@@ -236,14 +194,16 @@ class Follower:
             reader.task, last = now or reader.task, not now or now["status"] in TERMINAL
             try:
                 for text in reader.read(reader.list_processes(), last):
-                    self.has_read = True
                     self.show(text)
+                self.hopeful.add(instance)
                 if silent:
                     reader.note(f"agent {reader.observer.host} responds again")
                 silent = False
             except Exit as error:
-                if error.code in (AUTH, BAD_CONFIG, BAD_PARAMETER) and not self.has_read:  # waiting would not help
-                    raise Exit(error.code, make_safe(f"Instance {instance}: {error}")) from None
+                if error.code in (AUTH, BAD_CONFIG, BAD_PARAMETER):
+                    self.hopeful.discard(instance)
+                    if not self.hopeful:
+                        raise Exit(error.code, make_safe(f"Instance {instance}: {error}")) from None
                 if last:
                     self.job.fail(instance, error)
                     break
@@ -270,6 +230,7 @@ class Follower:
 
     def watch_job(self, chosen: dict[int, Task | None]) -> None:
         job, idle = self.job, 0
+        self.hopeful |= {instance for instance, task in chosen.items() if task}
         known = {name for name, task in job.tasks.items() if is_placed(task)}
         for task in filter(None, chosen.values()):
             self.add(task, job.options.tail)

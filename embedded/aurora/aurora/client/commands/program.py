@@ -1,45 +1,96 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What `aurora` and `aurora-admin` share: the command line, and how a program ends."""
+"""What `aurora` and `aurora-admin` share: the command line with its help, and how a program ends."""
 
 import argparse
+import json
 import logging
 import os
+import pkgutil
 import re
 import sys
+import textwrap
+from collections.abc import Sequence
 from typing import Any, Callable, NoReturn
 
 from ... import VERSION
+from ...common import shell
 from ..exit_codes import BAD_COMMAND, BAD_PARAMETER, INTERRUPTED, UNKNOWN, Exit
+from . import completion
 
 Commands = dict[str, tuple[Callable[[argparse.Namespace], object], dict[str, Any]]]
+COMPLETION = {"help": "Print the script for Bash completion.", "more": 'For ~/.bashrc: eval "$(aurora completion)"'}
+WIDTH = 100
 
 
 class Parser(argparse.ArgumentParser):
+    below: Sequence[str] = ()  # the commands of a program or a group
+
     def error(self, message: str) -> NoReturn:
-        if unknown := re.search(r"argument (?!--).*invalid choice: '([\w-]+)'", message):
-            raise Exit(BAD_COMMAND, f"{self.prog}: unknown command {unknown[1]}")
+        if message.endswith("required: verb"):
+            self.print_help()
+            raise Exit(BAD_PARAMETER, f"{self.prog}: choose one of these commands")
+        if unknown := re.match(r"argument verb: invalid choice: '(.*?)'", message):
+            raise Exit(BAD_COMMAND, f"{self.prog}: unknown command {unknown[1]}{shell.suggest(unknown[1], self.below)}")
         raise Exit(BAD_PARAMETER, f"{self.prog}: {message}")
+
+    def parse_known_args(self, *given: Any, **more: Any) -> Any:
+        options, rest = super().parse_known_args(*given, **more)
+        if rest:  # here, where the options of the command are known
+            names = [name for action in self._actions for name in action.option_strings]
+            self.error(f"unrecognized arguments: {' '.join(rest)}{shell.suggest(rest[0].partition('=')[0], names)}")
+        return options, rest
+
+
+def describe(paragraphs: list[str], examples: list[str]) -> dict[str, Any]:
+    """Return the settings of a parser with these texts."""
+    return {
+        "description": "\n\n".join(textwrap.fill(text, WIDTH) for text in paragraphs if text),
+        "epilog": "\n  ".join(["examples:", *examples]) if examples else None,
+        "formatter_class": argparse.RawDescriptionHelpFormatter,
+        "allow_abbrev": False,
+    }
+
+
+def add_commands(parser: Parser, texts: dict[str, Any], noun: str = "") -> Any:
+    """Let the parser take the commands of this group, or all commands, and list them in its help."""
+    prefix = f"{noun} " if noun else ""
+    listed = {title.removeprefix(prefix): said["help"] for title, said in texts.items() if title.startswith(prefix)}
+    lines = [f"  {title:{max(map(len, listed))}}  {text}" for title, text in listed.items()]
+    parser.below = [*dict.fromkeys([*(title.split()[0] for title in listed), *listed])]
+    parser.usage = "%(prog)s COMMAND [ARGUMENT ...]"
+    parser.description = "\n".join([f"{parser.description}\n\ncommands (each has --help):", *lines])
+    return parser.add_subparsers(prog=parser.prog, dest="verb", required=True, help=argparse.SUPPRESS)
+
+
+def make_parser(prog: str, commands: Commands) -> Parser:
+    """commands: NAME or NOUN NAME -> (function of the options, its arguments as argparse has them)."""
+    texts = json.loads(pkgutil.get_data(__package__, f"help_{prog}.json") or b"")
+    about = {**texts["commands"], "completion": COMPLETION}
+    parser = Parser(prog=prog, **describe([texts["about"]], texts["examples"]))
+    parser.add_argument("--version", action="version", version=VERSION, help="print the version and exit")
+    nouns = {"": add_commands(parser, about)}
+    for title, (function, arguments) in {**commands, "completion": (lambda _given: print(shell.SCRIPT), {})}.items():
+        (noun, _space, name), said = title.rpartition(" "), about[title]
+        if noun not in nouns:
+            nouns[noun] = add_commands(nouns[""].add_parser(noun, **describe([texts["groups"][noun]], [])), about, noun)
+        examples = [f"{prog} {title} {words}" for words in said.get("examples", [])]
+        command = nouns[noun].add_parser(name, **describe([said["help"], said.get("more", "")], examples))
+        command.set_defaults(run=function, arguments=arguments)
+        for argument, settings in arguments.items():
+            text = said.get("arguments", {}).get(argument) or texts["arguments"][argument]
+            text += " (default: %(default)s)" if settings.get("default") and "(default" not in text else ""
+            names = [] if "dest" in settings and argument.isupper() else argument.split()
+            command.add_argument(*names, **settings, help=text)
+    return parser
 
 
 def run(prog: str, commands: Commands, read: Callable[[list[str]], list[str]] = list) -> None:
-    """The program. commands: NAME or NOUN NAME -> (function of the options, its arguments as argparse has them).
-
-    read makes today's words of those that were typed.
-    """
-    parser = Parser(prog=prog, allow_abbrev=False)
-    parser.add_argument("--version", action="version", version=VERSION)
-    nouns = {"": parser.add_subparsers(dest="verb", required=True)}
-    for title, (function, arguments) in commands.items():
-        noun, _space, name = title.rpartition(" ")
-        if noun not in nouns:
-            nouns[noun] = nouns[""].add_parser(noun).add_subparsers(dest="verb", required=True)
-        command = nouns[noun].add_parser(name, allow_abbrev=False)
-        command.set_defaults(run=function, arguments=arguments)
-        for argument, settings in arguments.items():
-            command.add_argument(*([] if "dest" in settings and argument.isupper() else argument.split()), **settings)
+    """The program. read translates a legacy command line."""
+    parser, words = make_parser(prog, commands), sys.argv[1:]
+    shell.answer_bash(parser, completion.list_values)
     try:
         try:
-            options = parser.parse_args(read(sys.argv[1:]))
+            options = parser.parse_args(read([*words[1:], "--help"] if words[:1] == ["help"] else words))
             options.run(options)
         finally:
             print(end="", flush=True)

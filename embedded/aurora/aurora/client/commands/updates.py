@@ -14,7 +14,7 @@ from typing import Any
 from ...common.states import KEY
 from ..client import words
 from ..exit_codes import BAD_PARAMETER, FAILED, UNKNOWN, Exit
-from ..job_files import describe, same
+from ..job_files import same
 from .command import Command, moment, parse, spans
 from .jobs import json_of
 
@@ -35,6 +35,8 @@ Update = dict[str, Any]
 
 def request(command: Command, loaded: Any, key: dict[str, str] | None = None) -> dict[str, Any]:
     """The JobUpdateRequest of a job, with the texts of running tasks where they mean the same."""
+    from ..job_files import describe  # here, because most commands need no job schema
+
     if "cron_schedule" in loaded.data and command.options.verb == "start":
         raise Exit(FAILED, 'Cron jobs may only be updated with "aurora cron schedule" command')
     made = command.configuration(loaded)

@@ -63,6 +63,7 @@ def read_file(path: str, directory: str, request: Request, images: dict[str, str
         raise TimeoutError(f"timed out after {seconds} s while reading the file")
 
     config.find_digest, config.tell = find_image, found["notes"].append  # type: ignore[assignment,attr-defined]
+    config.HOW_TO_BIND = "set NAME: VALUE in jobs_bind, or in the option bind of the module"
     gc.set_threshold(50_000)  # each collection touches, and thereby copies, memory pages of the parent
     os.chdir(directory)
     set_environment(request.environment)

@@ -30,6 +30,7 @@ from ...common.text import read_text
 from ...protocol.structures import ENUMERATIONS
 from ..exit_codes import Exit, tell
 
+HOW_TO_BIND = "use --bind NAME=VALUE"  # the playbook jobs has another way
 PORT = re.compile(r"\{\{thermos\.ports\[([^\[\]{}]+)\]\}\}")
 ON_THE_AGENT = re.compile(r"mesos\.(instance|hostname)|thermos\.(task_id|ports\[.*)")
 IMAGE = re.compile(r"docker\.image\[([^\[\]]+)\]\[([^\[\]]+)\]")
@@ -193,7 +194,10 @@ def find_digest(cluster: str, name: str, tag: str) -> str:
 
     try:
         return registry.image(cluster, name, tag)
-    except (registry.RegistryError, Exit) as error:
+    except registry.RegistryError as error:
+        remedy = f"try again, or bind docker.image[{name}][{tag}] to the image ({HOW_TO_BIND})"
+        raise ConfigError(f"{error}; {remedy}") from None
+    except Exit as error:
         raise ConfigError(str(error)) from None
 
 
@@ -226,7 +230,7 @@ def whole(path: str, job: Any, hooks: list[Any]) -> Job:
     if "{{" in text:  # json_dumps interpolates once more, which takes as long as the first time
         text = job.json_dumps()
     if strangers := sorted({ref.address() for ref in unbound if not ON_THE_AGENT.fullmatch(ref.address())}):
-        raise ConfigError(f"unbound variables: {', '.join(strangers)} (use --bind NAME=VALUE)")
+        raise ConfigError(f"unbound variables: {', '.join(strangers)} ({HOW_TO_BIND})")
     if view := VIEW.search(text):
         raise ConfigError(f"a string contains {view[0]!r}: convert the value with list(…) first")
     if not (checked := job.check()).ok():

@@ -56,6 +56,5 @@ def image(cluster: str, name: str, tag: str) -> str:
         if ":" not in found:
             raise ValueError("the response contains no digest")
     except (OSError, ValueError, KeyError, http.client.HTTPException) as error:
-        remedy = f"try again, or specify the image with --bind 'docker.image[{name}][{tag}]=IMAGE'"
-        raise RegistryError(f"failed to get the digest of {name}:{tag} from {registry}: {error}; {remedy}") from None
+        raise RegistryError(f"failed to get the digest of {name}:{tag} from {registry}: {error}") from None
     return f"{name}@{found}" if registry == HUB else f"{urllib.parse.urlsplit(registry).netloc}/{name}@{found}"

@@ -1,0 +1,43 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Text from tasks on its way to a terminal: without control characters, and in marked lines."""
+
+import re
+from collections.abc import Callable
+
+LONGEST_LINE = 64 * 1024  # characters that wait for their line end
+COLOUR = re.compile(r"\x1b\[[\d;:]*m")
+CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069\ud800-\udfff]")
+
+
+def make_safe(text: str) -> str:
+    """Drop colours, and spell out other control characters. Also in a pipe, which often ends on a terminal."""
+    if not CONTROL.search(text):
+        return text
+    return CONTROL.sub(lambda found: ascii(found[0])[1:-1], COLOUR.sub("", text).replace("\r\n", "\n"))
+
+
+class Lines:
+    """The text of one process as whole lines, so that the lines of several processes do not mix."""
+
+    def __init__(self, mark: Callable[[], str]) -> None:
+        self.mark, self.rest, self.begun = mark, "", False
+
+    def add(self, text: str) -> str:
+        whole, end, self.rest = (self.rest + text).rpartition("\n")
+        return self.show(whole + end) + (self.flush() if len(self.rest) > LONGEST_LINE else "")
+
+    def flush(self) -> str:
+        text, self.rest = self.rest, ""
+        return self.show(text)
+
+    def end(self) -> str:
+        return self.add("\n") if self.rest or self.begun else ""
+
+    def show(self, text: str) -> str:
+        if not text:
+            return ""
+        text = make_safe(text)
+        if mark := self.mark():
+            text = "\n" * self.begun + mark + text.removesuffix("\n").replace("\n", f"\n{mark}") + "\n"
+        self.begun = not text.endswith("\n")
+        return text
