@@ -3,8 +3,8 @@
 - name: Check what this collection installed
   aurora.cluster.component_facts:
     role: "{{ item }}"
-  # Monitoring may be on any machine, because the inventory need not name its machine.
-  loop: "{{ removed_components | select('in', group_names + ['cluster_monitoring']) }}"
+  # Those of `removed_anywhere` may be on a machine outside their group. The inventory need not name the machine of monitoring.
+  loop: "{{ removed_components | select('in', group_names + removed_anywhere | default(['cluster_monitoring'])) }}"
   check_mode: false
 
 - name: Show the plan

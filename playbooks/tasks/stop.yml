@@ -1,10 +1,11 @@
 ---
-# Stops the machine's daemons, those first that need others, except `stay`. Tasks run on, and so does the observer, which holds nothing.
+# Stops the machine's daemons, those first that need others, except `stay`. Tasks run on, and so do the observer and the load balancer, which hold nothing.
 - name: "Stop the daemons on {{ inventory_hostname }}"
   ansible.builtin.systemd_service:
     name: "{{ item }}.service"
     state: stopped
-  loop: "{{ inventory_hostname | aurora.cluster.cluster_units(groups, hostvars) | reject('in', ['ssh', 'thermos'] + stay | default([])) | reverse }}"
+  loop: "{{ inventory_hostname | aurora.cluster.cluster_units(groups, hostvars) | reject('in', ['ssh', 'thermos'] + stay | default([]))
+    | reject('match', 'cluster-balancer') | reverse }}"
   when: item ~ '.service' in __there
   vars:
     __there: "{{ ansible_facts | dict2items | selectattr('key', 'match', 'aurora_cluster_') | map(attribute='value.units') | flatten }}"

@@ -202,11 +202,11 @@ class Secrets:
             days = RENEW_OWN_DAYS if found.subject == _name(host[:64]) else days
         if found.not_valid_after_utc < _now() + datetime.timedelta(days=days):
             return f"contains {host}.crt, which is valid only until {found.not_valid_after_utc:%F}"
-        known = [name.lower() for name in _names(found)]
+        known = [name.lower() for name in certificate_names(found)]
         absent = [name for name in names if str(_general(name).value).lower() not in known]
         return (
             f"contains {host}.crt, which is not valid for {', '.join(absent)} (subject alternative names: "
-            f"{', '.join(_names(found)) or 'none'})"
+            f"{', '.join(certificate_names(found)) or 'none'})"
             if absent
             else ""
         )
@@ -317,7 +317,7 @@ def _general(name: str) -> x509.GeneralName:
         return x509.DNSName(name if name.isascii() else name.encode("idna").decode())
 
 
-def _names(certificate: x509.Certificate) -> list[str]:
+def certificate_names(certificate: x509.Certificate) -> list[str]:
     try:
         found = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
     except x509.ExtensionNotFound:

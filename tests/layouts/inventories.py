@@ -14,7 +14,7 @@ GROUPS = ("zookeeper", "mesos_master", "mesos_slave", "aurora_scheduler", "devto
 # Machine to its components.
 PLACES = {
     "one machine": {"one": GROUPS},
-    "three of each": dict.fromkeys(["one", "two", "three"], GROUPS),
+    "three of each": dict.fromkeys(["one", "two", "three"], (*GROUPS, "cluster_balancer")),
     "a machine for each": dict(zip(["zk1", "master1", "agent1", "aurora1", "tools1"], zip(GROUPS))),
     "some together": {"one": GROUPS[:2] + GROUPS[3:4], "two": GROUPS[2:3] + GROUPS[4:]},
     "agents of other people's masters": {"agent1": GROUPS[2:3], "agent2": GROUPS[2:3]},
@@ -90,7 +90,9 @@ def inventory(layout: Layout) -> dict[str, dict]:
         "all": {"vars": {"aurora_cluster_name": "example"}},
         "aurora_cluster": {"vars": variables, "children": {}},
     }
-    for group in GROUPS:
+    if layout.places == "three of each":
+        variables["cluster_balancer_routes"] = {"shop.example.org": "www-data/prod/shop"}
+    for group in (*GROUPS, "cluster_balancer"):
         if found := {name: hosts[name] for name, components in PLACES[layout.places].items() if group in components}:
             groups["aurora_cluster"]["children"][group] = None
             groups[group] = {"hosts": found}

@@ -52,7 +52,7 @@ PROGRAMS = {
     "aurora-tools": {"/usr/bin/aurora": "#!/bin/sh\n"},
     **{
         name: {f"/etc/systemd/system/{name}.service": "[Service]\n"}
-        for name in ("prometheus", "prometheus-alertmanager", "prometheus-node-exporter")
+        for name in ("haproxy", "prometheus", "prometheus-alertmanager", "prometheus-node-exporter")
     },
 }
 

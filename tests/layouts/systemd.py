@@ -42,6 +42,17 @@ def state(unit: str) -> dict[str, str]:
     }
 
 
+def run_commands(unit: str, setting: str) -> int:
+    """Run the commands of a setting, except those of the balancer's watcher, which need a real HAProxy."""
+    for prefixes, command in re.findall(
+        rf"^{setting}=([-@:+!]*)(?!.*watcher\.py /etc/cluster-balancer )(.*)", (UNITS / unit).read_text(), re.MULTILINE
+    ):
+        if subprocess.run(shlex.split(command), check=False).returncode and "-" not in prefixes:
+            sys.stderr.write(f"Job for {unit} failed: {command}\n")
+            return 1
+    return 0
+
+
 def start(unit: str) -> int:
     found = state(unit)
     if found["LoadState"] != "loaded":
@@ -52,10 +63,8 @@ def start(unit: str) -> int:
     if found["ActiveState"] == "active":
         return 0
     text = (UNITS / unit).read_text()
-    for prefixes, command in re.findall(r"^ExecStartPre=([-@:+!]*)(.*)", text, re.MULTILINE):
-        if subprocess.run(shlex.split(command), check=False).returncode and "-" not in prefixes:
-            sys.stderr.write(f"Job for {unit} failed: {command}\n")
-            return 1
+    if run_commands(unit, "ExecStartPre"):
+        return 1
     pid = daemons.start(unit, text)
     (RUNNING / unit).write_text(json.dumps({"pid": pid, "since": int(time.monotonic() * 1e6)}))
     return 0
@@ -134,6 +143,7 @@ VERBS = {
     "start": start,
     "stop": stop,
     "restart": restart,
+    "reload": lambda unit: run_commands(unit, "ExecReload"),
     "enable": enable,
     "disable": disable,
     "mask": mask,

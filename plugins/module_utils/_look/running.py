@@ -8,7 +8,7 @@ import os
 import time
 from collections.abc import Iterable
 
-from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, PORTLESS
 from ansible_collections.aurora.cluster.plugins.module_utils._listening import listening
 from ansible_collections.aurora.cluster.plugins.module_utils._look import look
 from ansible_collections.aurora.cluster.plugins.module_utils._look.unit import Run, log, looping, remedy, show
@@ -47,7 +47,7 @@ def wait_for_units(run: Run, units: list[str], timeout: float) -> list[str]:
         for unit in list(waiting):
             state, waited = show(run, unit), time.monotonic() - started
             restarted = state.restarts - restarts.setdefault(unit, state.restarts)
-            if state.active and unit in listeners:
+            if state.active and (unit in listeners or unit in PORTLESS):
                 waiting.remove(unit)
             elif state.properties.get("ActiveState") in ("inactive", "failed"):
                 failed[unit] = "is not running"

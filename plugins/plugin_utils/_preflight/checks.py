@@ -13,6 +13,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.agreemen
     check_packaged_executor,
     check_spare_members,
 )
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.balancers import check_balancers
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.directories import check_archives
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.inventory import (
     check_inventory,
@@ -58,6 +59,7 @@ def inventory_problems(hostvars, groups, chosen):
     check_role_variables(hosts, groups, known, problems)
     check_job_roles(hosts, groups, known.defaults, problems, warnings)
     check_receivers(hosts, groups, problems)
+    check_balancers(hosts, groups, hostvars._loader, problems, warnings)
     check_attributes(hosts, groups, warnings)
     check_sources(hosts, groups, known, problems)
     check_versions(hosts, groups, known, chosen, problems)

@@ -65,6 +65,14 @@
 - variables: [cluster_monitoring_mail_server]
   value: "[^\\s:/]+:[0-9]+"
   is: a host and port, such as localhost:25
+- variables: ["cluster_balancer_*_timeout"]
+  value: "0*[1-9]\\d{0,5}"
+  is: a number of seconds from 1 to 999999
+- variables: [cluster_balancer_stop_wait]
+  value: "\\d+"
+  is: a number of seconds
+- variables: [cluster_balancer_addresses]
+  commas: true
 - variables: ["*_hostname"]
   value: "[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?"
   is: a host name or address that other machines can use to reach this one

@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.offered import bare, offered, ranges, task_ports
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import misspelt
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.written import spelling
 
@@ -18,32 +19,10 @@ ALSO_CALLED = {
     **dict.fromkeys(("memory", "ram"), "mem"),
     **dict.fromkeys(("disk_space", "diskspace", "hdd", "storage"), "disk"),
 }
-# The ports that an agent offers to tasks where its resources name none.
-TASK_PORTS = "[31000-32000]"
 # The memory in MB that Mesos' smallest executor takes (MIN_MEMORY): with less, no task runs.
 LEAST_MEMORY = 32
 # 8.192, by which some write 8192.
 THOUSANDS = re.compile(r"[1-9]\d{0,2}\.\d{3}")
-
-
-def bare(name: object) -> str:
-    """Return a resource's name without the role that it is reserved for: cpus for cpus(web)."""
-    return str(name).partition("(")[0]
-
-
-def offered(resources: object, name: str) -> list[object]:
-    """Return the values of a resource: the one for all roles, and those that are reserved."""
-    return [value for key, value in resources.items() if bare(key) == name] if isinstance(resources, Mapping) else []
-
-
-def ranges(value: object) -> list[tuple[int, int]]:
-    return [(int(first), int(last)) for first, last in re.findall(r"(\d+)\s*-\s*(\d+)", str(value))]
-
-
-def task_ports(variables: Mapping[str, object]) -> list[tuple[int, int]]:
-    """Return the ranges of ports that an agent offers to tasks."""
-    values = offered(variables.get("mesos_slave_resources"), "ports") or [TASK_PORTS]
-    return [part for value in values for part in ranges(value)]
 
 
 def amount(resources: object, name: str) -> float:

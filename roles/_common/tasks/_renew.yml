@@ -7,7 +7,7 @@
 - name: "Restart {{ _common_about.title }}"
   ansible.builtin.systemd_service:
     name: "{{ item.key }}"
-    state: restarted
+    state: "{{ 'reloaded' if item.key in _common_reloading else 'restarted' }}"
     daemon_reload: true
   loop: "{{ ansible_facts[_common_fact].daemons | dict2items }}"
   loop_control: {label: "{{ item.key }}"}

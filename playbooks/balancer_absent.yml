@@ -1,0 +1,24 @@
+---
+# Removes the load balancer from all machines, or from those of --limit. The package of HAProxy stays.
+# Take the machines out of the group cluster_balancer too, because aurora.cluster.site would install the balancer again.
+- name: Check that the inventory has machines
+  ansible.builtin.import_playbook: _inventory.yml
+
+- name: Remove the load balancer
+  hosts: aurora_cluster
+  gather_facts: false
+  strategy: ansible.builtin.linear
+  become: true
+  tasks:
+    - name: Plan the removal
+      ansible.builtin.import_tasks: tasks/plan_removal.yml
+      vars:
+        removed_components: [cluster_balancer]
+        removed_anywhere: [cluster_balancer]
+        removed_packages: []
+
+    - name: Uninstall the load balancer
+      ansible.builtin.include_role:
+        name: aurora.cluster.cluster_balancer
+        tasks_from: uninstall
+      when: ansible_facts['aurora_cluster_cluster_balancer'].ownership.deployed

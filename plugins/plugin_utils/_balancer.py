@@ -1,0 +1,131 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""What a load balancer needs from the controller: its certificates, and the settings of its watcher."""
+
+from __future__ import annotations
+
+import datetime
+import os
+from collections.abc import Mapping
+from typing import Any
+
+from ansible.errors import AnsibleError
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
+from ansible_collections.aurora.cluster.plugins.plugin_utils import _certificates
+from ansible_collections.aurora.cluster.plugins.plugin_utils._endpoints import setting
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.offered import bare, task_ports
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import InvalidValueError, read
+from ansible_collections.aurora.cluster.plugins.plugin_utils._routes import (
+    ANY_HOST,
+    GROUP,
+    Groups,
+    announcing,
+    cluster_routes,
+    normalize_host,
+)
+from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import Secrets, certificate_names
+
+CERTIFICATES = "cluster_balancer_certificates"
+AUTHORITY = "authority"
+# The status playbook reports when a certificate in this directory expires.
+FILE = "/etc/aurora-cluster/cluster-balancer-{}.pem"
+
+
+def normalize_name(written: object) -> str:
+    """Return the name of a certificate: a host name, a wildcard such as *.example.org, or *."""
+    wildcard = "*." if str(written).startswith("*.") else ""
+    host = normalize_host(str(written).removeprefix(wildcard))
+    if not isinstance(written, str) or not host or (wildcard and host == ANY_HOST):
+        raise ValueError("the name must be a host name, a wildcard such as *.example.org, or '*'")
+    return wildcard + host
+
+
+def _load_file(path: object, loader: Any, parse: Any) -> Any:
+    path = os.path.expanduser(str(path))
+    if not os.path.isabs(path) or not os.path.isfile(path):
+        raise ValueError(
+            f"{path} is not the absolute path of a file on the controller (you can start it with {{{{ inventory_dir }}}})"
+        )
+    try:  # the loader decrypts a file from ansible-vault
+        return parse(loader.get_text_file_contents(path, encoding="latin-1").encode("latin-1"))
+    except (ValueError, AnsibleError) as error:
+        raise ValueError(f"{path}: {error}".replace("FILE", path)) from None
+
+
+def load_certificate(name: str, source: object, loader: Any) -> tuple[str, datetime.datetime]:
+    """Return a user's certificate with its chain and key as one PEM text, and when it expires. Raise ValueError if it does not fit the name."""
+    files = {"certificate": source, "key": source} if isinstance(source, str) else source
+    if not isinstance(files, Mapping) or files.keys() != {"certificate", "key"}:
+        raise ValueError(f"expected {AUTHORITY}, the path of one PEM file, or {{certificate: PATH, key: PATH}}")
+    chain = _load_file(files["certificate"], loader, _certificates.certificates)
+    key = _load_file(files["key"], loader, _certificates.key)
+    # HAProxy needs the server's own certificate first.
+    chain.sort(key=lambda certificate: certificate.public_key() != key.public_key())
+    if chain[0].public_key() != key.public_key():
+        raise ValueError(f"the key in {files['key']} does not match the certificate in {files['certificate']}")
+    names = [known.lower() for known in certificate_names(chain[0])]
+    if name != ANY_HOST and name not in names and f"*.{name.partition('.')[2]}" not in names:
+        raise ValueError(
+            f"{files['certificate']} is not valid for {name} (subject alternative names: {', '.join(names) or 'none'}): use another certificate"
+        )
+    return "".join(map(_certificates.pem, [*chain, key])), chain[0].not_valid_after_utc
+
+
+def balancer_certificates(hostvars: Any, groups: Groups, own_names: list[str], directory: str) -> list[dict[str, str]]:
+    """The filter _balancer_certificates: return name, path and content of each certificate of a balancer, the default certificate first.
+
+    own_names: the names and addresses of the machine, its inventory name first. directory: the cluster's secrets.
+    """
+    machine = own_names[0]
+    given = read(hostvars[machine], CERTIFICATES) if machine in groups.get(GROUP, []) else {}
+    try:
+        sources = dict(sorted((normalize_name(name), source) for name, source in given.items()))
+        issued = [name for name, source in sources.items() if source == AUTHORITY]
+        contents = {
+            name: load_certificate(name, source, hostvars._loader)[0]
+            for name, source in sources.items()
+            if name not in issued
+        }
+        if issued:
+            others = [*own_names, *(route["host"] for route in cluster_routes(hostvars, groups))]
+            names = [name for name in dict.fromkeys(issued + others * (ANY_HOST in issued)) if name != ANY_HOST]
+            certificate, key = Secrets(directory).certificate(f"{machine}.balancer", names)
+            if not certificate or not key:
+                raise ValueError(f"{directory} has no ca.key to sign a certificate: specify certificate files instead")
+            contents.update(dict.fromkeys(issued, certificate + key))
+    except (OSError, ValueError) as error:
+        raise InvalidValueError(f"host {machine}: {CERTIFICATES}: {error}") from None
+    return [{"name": name, "path": FILE.format(name.replace("*", "_")), "content": contents[name]} for name in sources]
+
+
+def _offered_ports(agent: Mapping[str, Any]) -> list[tuple[int, int]]:
+    """Read no other resource, because its value may be a template that only the agent's own role can evaluate."""
+    resources = agent.get("mesos_slave_resources") or {}
+    return task_ports({"mesos_slave_resources": {name: resources[name] for name in resources if bare(name) == "ports"}})
+
+
+def login_file(hostvars: Any, groups: Groups, path: str) -> dict[str, Any]:
+    """The filter _login_file: return the entry of mesos_slave_files that puts the executors' login at this path, or {}."""
+    files = setting(hostvars, groups, "mesos_slave_files") if path else {}
+    return dict(files.get(path, {})) if isinstance(files, Mapping) else {}
+
+
+def watcher_settings(hostvars: Any, groups: Groups) -> dict[str, Any]:
+    """The filter _watcher_settings: return what the watcher reads in ZooKeeper, and which announced ports it accepts."""
+    if not groups.get(GROUP):
+        return {}
+    agents = [hostvars[host] for host in groups.get("mesos_slave") or []] or [{}]
+    ranges = sorted({part for agent in agents for part in _offered_ports(agent)})
+    # One agent may offer a port on which a daemon of another machine listens.
+    daemons = {
+        int(str(setting(hostvars, groups, variable, host)))
+        for name, card in COMPONENTS.items()
+        for host in groups.get(name) or []
+        for variable in (*card.ports, *card.on_all_machines)
+    }
+    return {
+        **announcing(hostvars, groups),
+        "ports": [list(part) for part in ranges],
+        "reserved_ports": sorted(port for port in daemons if any(low <= port <= high for low, high in ranges)),
+        "backends": {route["backend"]: f"{route['job']}:{route['port']}" for route in cluster_routes(hostvars, groups)},
+    }

@@ -1,0 +1,86 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Check the routes and certificates of the load balancers."""
+
+from __future__ import annotations
+
+import contextlib
+import datetime
+import ipaddress
+import json
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from ansible_collections.aurora.cluster.plugins.plugin_utils import _balancer, _routes
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import FOREIGN_ZOOKEEPER
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import InvalidValueError, read
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
+
+CERTIFICATES = _balancer.CERTIFICATES
+
+
+def _check_certificates(variables: Mapping[str, Any], loader: Any, expired: list[str]) -> Iterator[str]:
+    given, names = read(variables, CERTIFICATES), set()
+    if read(variables, "cluster_balancer_redirect") and not given:
+        yield f"cluster_balancer_redirect is true, but HTTPS is off: set {CERTIFICATES}"
+    for written, source in given.items():
+        try:
+            name = _balancer.normalize_name(written)
+            if name in names:
+                raise ValueError(f"this is another spelling of {name}: remove one of them")
+            names.add(name)
+            if source != _balancer.AUTHORITY:
+                end = _balancer.load_certificate(name, source, loader)[1]
+                if end < datetime.datetime.now(datetime.timezone.utc):
+                    expired.append(f"{CERTIFICATES}: {written}: the certificate expired on {end:%F}: renew it")
+        except ValueError as error:
+            yield f"{CERTIFICATES}: {written}: {error}"
+
+
+def _check_addresses(variables: Mapping[str, Any]) -> Iterator[str]:
+    addresses = read(variables, "cluster_balancer_addresses")
+    if not addresses:
+        yield "cluster_balancer_addresses is empty: specify at least one address, such as 0.0.0.0"
+    for address in addresses:
+        try:
+            ipaddress.ip_address(address)
+        except ValueError:
+            yield f"cluster_balancer_addresses: {address} is not an IP address: use 0.0.0.0, '::' or an address of the machine"
+
+
+def _check_announcing(variables: Mapping[str, Any]) -> Iterator[str]:
+    where = "aurora_scheduler_options: thermos_executor_flags"
+    try:
+        flags = _routes.read_executor_flags(variables.get("aurora_scheduler_options"))
+    except ValueError as error:
+        yield f"{where} cannot be split into flags ({error}): correct its quotes"
+        return
+    if flags is not None and not flags.get("announcer-ensemble"):
+        yield f"{where} replaces the default flags, so the load balancer would find no instance: add --announcer-ensemble=HOST:PORT"
+
+
+def check_balancers(
+    hosts: Mapping[str, Any], groups: _routes.Groups, loader: Any, problems: Problems, warnings: Problems
+) -> None:
+    balancers = groups.get(_routes.GROUP, [])
+    versions = set()
+    for host in balancers:
+        expired: list[str] = []
+        with contextlib.suppress(InvalidValueError):  # the check of values reports it
+            routes, found = _routes.parse_routes(read(hosts[host], _routes.ROUTES))
+            versions.add(json.dumps(routes))
+            for text in (*found, *_check_certificates(hosts[host], loader, expired), *_check_addresses(hosts[host])):
+                problems.add(text, host)
+        # An expired certificate must not block the repair of anything else.
+        for text in expired:
+            warnings.add(text, host)
+    if len(versions) > 1:
+        problems.add(f"group {_routes.GROUP}: members disagree on {_routes.ROUTES}: set one value for the whole group")
+    has_ensemble = groups.get("zookeeper") or groups.get("aurora_scheduler")
+    if balancers and not has_ensemble and not any(FOREIGN_ZOOKEEPER in variables for variables in hosts.values()):
+        problems.add(
+            f"group {_routes.GROUP} needs ZooKeeper: add a host to the group zookeeper, or set {FOREIGN_ZOOKEEPER}"
+        )
+    for host in groups.get("aurora_scheduler", []) if balancers else []:
+        for text in _check_announcing(hosts[host]):
+            problems.add(text, host)

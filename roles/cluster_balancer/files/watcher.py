@@ -1,0 +1,178 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Keep HAProxy's servers equal to the instances in ZooKeeper.
+
+watcher.py SETTINGS STATE watch        tell the running HAProxy of each change
+watcher.py SETTINGS STATE prepare      write STATE/haproxy.cfg, with the last known instances
+watcher.py SETTINGS STATE reload PID   prepare, then have HAProxy start a new worker
+watcher.py SETTINGS STATE stop PID     fail the health address, then let HAProxy finish its requests
+
+SETTINGS is the directory that Ansible writes. STATE is the directory of HAProxy's socket and of the last known instances.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import hashlib
+import json
+import logging
+import os
+import re
+import signal
+import subprocess
+import sys
+import time
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+from announced import Announced, Instances
+from runtime import CHECKS, Runtime
+
+TICK = 1  # seconds between comparisons while nothing changes
+RELOAD = 60  # seconds for a new worker to start
+FINISH = 15  # seconds for the last requests when HAProxy stops
+
+log = logging.getLogger("watcher")
+
+
+def write_file(path: Path, text: str) -> None:
+    new = path.with_name(f"{path.name}.new")
+    with open(new, "w", encoding="utf-8") as stream:
+        stream.write(text)
+        stream.flush()
+        os.fsync(stream.fileno())
+    new.replace(path)
+
+
+def wait_until(condition: Callable[[], object], seconds: float) -> bool:
+    end = time.monotonic() + seconds
+    while not condition():
+        if time.monotonic() > end:
+            return False
+        time.sleep(0.1)
+    return True
+
+
+def digest(text: str) -> str:
+    return hashlib.sha256(text.encode()).hexdigest()
+
+
+class Balancer:
+    def __init__(self, settings: str, state: str) -> None:
+        self.settings, self.state = Path(settings), Path(state)
+
+    def connect(self) -> contextlib.closing[Runtime]:
+        return contextlib.closing(Runtime(str(self.state / "haproxy.sock")))
+
+    def load_instances(self) -> tuple[Instances, bool]:
+        """Return the last known instances, and whether ZooKeeper had an outage when they were saved."""
+        try:
+            saved = json.loads((self.state / "instances.json").read_bytes())
+            return {source: dict(servers) for source, servers in saved["instances"].items()}, saved["doubts"]
+        except FileNotFoundError:
+            return {}, False
+        except (ValueError, LookupError, TypeError, AttributeError) as error:
+            log.warning("Ignoring the damaged file %s: %r", self.state / "instances.json", error)
+            return {}, False
+
+    def load_logins(self, settings: dict[str, Any]) -> list[tuple[str, str]]:
+        """Return the logins of the executors' --announcer-zookeeper-auth-config. The unit copies that file, if the machine has it."""
+        path = self.state / "login.json"
+        if not settings["login"] or not path.exists():
+            return []
+        return [(login["scheme"], login["credential"]) for login in json.loads(path.read_bytes()).get("auth", [])]
+
+    def prepare(self) -> None:
+        text = (self.settings / "watcher.json").read_text(encoding="utf-8")
+        settings, (known, _doubts) = json.loads(text), self.load_instances()
+        if set(settings["backends"].values()) - known.keys():  # a changed route has its instances from the start
+            announced = Announced(settings, self.load_logins(settings), {}, False)
+            announced.update()
+            announced.close()
+            known = {**announced.known, **known}
+        # HAProxy takes each server in its configuration for healthy. The watcher adds the others again.
+        down = set()
+        with contextlib.suppress(OSError), self.connect() as runtime:
+            for backend, servers in runtime.list_servers().items():
+                down |= {(backend, name) for name, server in servers.items() if not server.healthy}
+
+        def list_servers(match: re.Match[str]) -> str:
+            servers = known.get(settings["backends"][match[1]], {})
+            return "".join(
+                f"  server {name} {address}:{name.rpartition(':')[2]} {CHECKS}\n"
+                for name, address in servers.items()
+                if (match[1], name) not in down
+            )
+
+        config = (self.settings / "haproxy.cfg").read_text(encoding="utf-8")
+        config = re.sub(r"^  # instances of (route:\S+)\n", list_servers, config, flags=re.MULTILINE)
+        config = config.replace("  # digest of watcher.json", f"  description {digest(text)}", 1)
+        candidate = self.state / "candidate.cfg"
+        write_file(candidate, config)
+        if subprocess.run([settings["program"], "-c", "-f", str(candidate)], check=False).returncode:
+            sys.exit(f"HAProxy rejects its configuration, {candidate}")
+        write_file(self.state / "watcher.json", text)
+        candidate.replace(self.state / "haproxy.cfg")
+
+    def find_worker(self) -> str:
+        with contextlib.suppress(OSError), self.connect() as runtime:
+            return runtime.info["Pid"]
+        return ""
+
+    def reload(self, master: str) -> None:
+        self.prepare()
+        old = self.find_worker()
+        os.kill(int(master), signal.SIGUSR2)
+        if not wait_until(lambda: self.find_worker() not in ("", old), RELOAD):
+            sys.exit(f"HAProxy started no new worker within {RELOAD} s, and keeps its old configuration")
+
+    def stop(self, master: str = "") -> None:
+        """systemd passes no PID if HAProxy has already exited."""
+        with contextlib.suppress(OSError, ValueError):
+            with self.connect() as runtime:
+                runtime.set_variable("stopping", 1)
+            time.sleep(json.loads((self.state / "watcher.json").read_bytes())["stop_wait"])
+            os.kill(int(master), signal.SIGUSR1)
+            wait_until(lambda: not os.path.exists(f"/proc/{master}"), FINISH)
+
+    def apply_instances(self, announced: Announced, version: str) -> None:
+        with self.connect() as runtime:
+            if runtime.info.get("description") != version:  # during a reload, a backend may belong to another job
+                return
+            present = runtime.list_servers()
+            accepted = [
+                runtime.set_servers(backend, announced.known[source], present.get(backend, {}))
+                for backend, source in announced.settings["backends"].items()
+                if source in announced.known
+            ]
+            if announced.in_contact and not announced.forbidden and all(accepted):
+                runtime.set_variable("heard", int(time.time()))
+
+    def watch(self) -> None:
+        """Follow the settings that HAProxy has loaded, which `prepare` copies to the state directory."""
+        path = self.state / "watcher.json"
+        wait_until(path.exists, float("inf"))
+        while True:
+            text, saved = path.read_text(encoding="utf-8"), ""
+            settings = json.loads(text)
+            logins = self.load_logins(settings)
+            announced = Announced(settings, logins, *self.load_instances())
+            while path.read_text(encoding="utf-8") == text and self.load_logins(settings) == logins:
+                announced.update()
+                with contextlib.suppress(OSError):  # systemd starts HAProxy again
+                    self.apply_instances(announced, digest(text))
+                current = json.dumps({"instances": announced.known, "doubts": bool(announced.doubted)})
+                try:
+                    if current != saved:
+                        saved = current
+                        write_file(self.state / "instances.json", current)
+                except OSError as error:  # a full disk must not stop the watcher
+                    log.error("Cannot save the instances: %s", error)
+                announced.changed.wait(TICK)
+            announced.close()
+
+
+if __name__ == "__main__":
+    logging.basicConfig(format="%(message)s")
+    logging.getLogger("kazoo").setLevel(logging.ERROR)  # it logs each attempt to connect
+    getattr(Balancer(*sys.argv[1:3]), sys.argv[3])(*sys.argv[4:])

@@ -1,0 +1,7 @@
+---
+- name: Gather facts about the load balancer
+  ansible.builtin.import_role:
+    name: aurora.cluster._common
+    tasks_from: look
+  vars:
+    _common_about: "{{ __cluster_balancer_about }}"

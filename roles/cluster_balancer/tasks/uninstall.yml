@@ -1,0 +1,12 @@
+---
+- name: Uninstall the load balancer
+  ansible.builtin.import_role:
+    name: aurora.cluster._common
+    tasks_from: uninstall
+  vars:
+    _common_about: "{{ __cluster_balancer_about }}"
+
+- name: Remove the last known instances
+  aurora.cluster.component_files:
+    state: absent
+    paths: ["{{ __cluster_balancer_state }}"]

@@ -1,0 +1,134 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What preflight says about routes and certificates, and which settings a balancer gets from the inventory."""
+
+from __future__ import annotations
+
+import pytest
+from ansible.parsing.dataloader import DataLoader
+from ansible_collections.aurora.cluster.plugins.plugin_utils import _balancer, _certificates, _routes
+from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import Secrets, certificate_names
+
+GROUPS = {"cluster_balancer": ["lb"], "zookeeper": ["zk"], "aurora_scheduler": ["s"], "mesos_slave": ["a", "b"]}
+
+
+class Hostvars(dict):
+    _loader = DataLoader()
+
+    def __missing__(self, _host):
+        return {}
+
+
+def with_balancer(**variables):
+    def change(groups):
+        host = next(iter(groups["devtools"]["hosts"]))
+        named = {f"cluster_balancer_{name}": value for name, value in variables.items()}
+        groups["cluster_balancer"] = {"hosts": {host: None}, "vars": named}
+
+    return change
+
+
+@pytest.fixture(scope="module")
+def files(tmp_path_factory):
+    directory = tmp_path_factory.mktemp("certificates")
+    for name, names in {"shop": ["shop.example.org"], "all": ["*.example.org"]}.items():
+        certificate, key = Secrets(str(directory)).certificate(name, names)
+        whole = (directory / "ca.crt").read_text() + key + certificate
+        (directory / f"{name}.pem").write_text(whole, encoding="utf-16", newline="\r\n")
+    return directory
+
+
+def test_other_spellings_of_a_route_mean_the_same():
+    [route], problems = _routes.parse_routes({"Bücher.Example.org./Api/": " www/prod/api "})
+    assert (route["name"], route["job"], problems) == ("xn--bcher-kva.example.org/Api", "www/prod/api", [])
+    assert route["backend"] == "route:xn--bcher-kva.example.org:Api"
+
+
+@pytest.mark.parametrize(
+    ("routes", "said"),
+    [
+        *(
+            ({name: "a/b/c"}, "the name must be")
+            for name in ("https://shop", "shop:80", "*.example.org", "/api", "a b", "a/../b", "a/b c", "a\nb", "", 1)
+        ),
+        *(({"*": job}, "the job must be") for job in ("example/a/b/c", "web", None, "a/../c", ["a/b/c"], {})),
+        ({"*": {"job": "a/b/c", "prot": "http"}}, "unknown key prot"),
+        ({"*": {"job": "a/b/c", "port": 8080}}, "port must be the name"),
+        ({"*": {"job": "a/b/c", "health": "health"}}, "health must be a path"),
+        ({"shop": "a/b/c", "SHOP/": "a/b/d"}, "another spelling"),
+    ],
+)
+def test_a_malformed_route_is_refused(routes, said):
+    [problem] = _routes.parse_routes(routes)[1]
+    assert said in problem
+
+
+@pytest.mark.parametrize(
+    ("variables", "said"),
+    [
+        ({"routes": {"shop:80": "a/b/c"}}, "cluster_balancer_routes: shop:80: the name must be"),
+        ({"routes": ["a/b/c"]}, "cluster_balancer_routes"),
+        ({"redirect": True}, "HTTPS is off"),
+        ({"addresses": "everywhere"}, "is not an IP address"),
+        ({"port": 8190}, "are set to the same port"),
+        ({"server_timeout": "60s"}, "cluster_balancer_server_timeout"),
+        ({"certificates": {"shop": "shop.pem"}}, "is not the absolute path"),
+        ({"certificates": {"shop": {"cert": "/a", "key": "/b"}}}, "expected authority"),
+    ],
+)
+def test_preflight_names_the_fault(checked, variables, said):
+    [problem] = checked(with_balancer(**variables)).problems
+    assert said in problem
+
+
+def test_preflight_checks_each_certificate_against_its_name_and_key(checked, files):
+    certificates = {
+        "Shop.example.org": {"certificate": f"{files}/shop.crt", "key": f"{files}/shop.key"},
+        "www.example.org": f"{files}/all.pem",
+        "*.example.org": f"{files}/all.pem",
+        "*": "authority",
+        "a.b.example.org": f"{files}/all.pem",
+        "key.example.org": {"certificate": f"{files}/all.crt", "key": f"{files}/shop.key"},
+    }
+    name, key = checked(with_balancer(certificates=certificates)).problems
+    assert "is not valid for a.b.example.org (subject alternative names: *.example.org)" in name
+    assert "key.example.org: the key in" in key
+
+
+def test_preflight_refuses_executors_that_announce_nothing(checked):
+    def change(groups):
+        with_balancer()(groups)
+        groups["aurora_scheduler"].setdefault("vars", {})["aurora_scheduler_options"] = {
+            "thermos_executor_flags": "--announcer-serverset-path=/services"
+        }
+
+    [problem] = checked(change).problems
+    assert "add --announcer-ensemble" in problem
+
+
+def test_a_balancer_gets_its_own_certificate_first_and_the_default_file_first(files):
+    given = {"shop.example.org": f"{files}/shop.pem", "*": "authority"}
+    variables = {"cluster_balancer_certificates": given, "cluster_balancer_routes": {"wiki/a": "a/b/c"}}
+    found = _balancer.balancer_certificates(Hostvars(lb=variables), GROUPS, ["lb", "192.0.2.1"], str(files))
+    names = [certificate_names(_certificates.certificates(one["content"].encode())[0]) for one in found]
+    assert names == [["lb", "192.0.2.1", "wiki"], ["shop.example.org"]]
+
+
+@pytest.mark.parametrize(
+    ("flags", "expected"),
+    [
+        (None, ("zk:2181", "/aurora", "")),
+        ("--announcer-ensemble z:1 --images --announcer-serverset-path='/s/'", ("z:1", "/s", "")),
+        ("--announcer-ensemble=z:1 --announcer-zookeeper-auth-config=/etc/l", ("z:1", "/aurora", "/etc/l")),
+        (f"--announcer-ensemble=z:1 --announcer-zookeeper-auth-config={_routes.OWN_LOGIN}", ("z:1", "/aurora", "")),
+    ],
+)
+def test_the_watcher_follows_the_flags_of_the_executors(flags, expected):
+    hostvars = Hostvars(s={"aurora_scheduler_options": {"thermos_executor_flags": flags}})
+    settings = _balancer.watcher_settings(hostvars, GROUPS)
+    assert (settings["ensemble"], settings["path"], settings["login"]) == expected
+
+
+def test_no_port_of_a_daemon_is_accepted_even_if_another_agent_offers_it():
+    hostvars = Hostvars(a={"mesos_slave_resources": {"ports": "[5051-5060]"}, "mesos_slave_port": 31500})
+    settings = _balancer.watcher_settings(hostvars, GROUPS)
+    assert (settings["ports"], settings["reserved_ports"]) == ([[5051, 5060], [31000, 32000]], [5051, 31500])
