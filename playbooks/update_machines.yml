@@ -149,7 +149,7 @@
   vars: *proxy
   tasks: *turn
 
-- name: Update the machines that host ensemble members, one at a time
+- name: Update the machines that host ensemble members or load balancers, one at a time
   hosts: "{{ hostvars | default({}) | aurora.cluster._machine_turns('members') }}"
   gather_facts: false
   strategy: ansible.builtin.linear

@@ -81,12 +81,19 @@ def said(done):
 
 @pytest.mark.ansible
 def test_the_sample_says_what_it_would_make(play, double):
-    done = play("playbooks/provision.yml", "--check", "--diff", instances_exoscale_team_cidrs="198.51.100.0/24")
+    done = play(
+        "playbooks/provision.yml",
+        "--check",
+        "--diff",
+        instances_exoscale_team_cidrs="198.51.100.0/24",
+        instances_exoscale_public_ports=[80],
+    )
     assert done.returncode == 0, said(done)
     for name in ("zookeeper1", "mesos-master", "mesos-slave1", "mesos-slave2", "aurora-scheduler", "devtools1"):
         assert f"+ {name}:" in said(done)
     assert "tcp 22 from 203.0.113.7/32" in said(done)
     assert re.findall(r"tcp (\S+) from 198.51.100.0/24", said(done)) == ["1338", "8443"]
+    assert re.findall(r"tcp (\S+) from 0.0.0.0/0", said(done)) == ["80"]
     assert writes(double) == []
 
 

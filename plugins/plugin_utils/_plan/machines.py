@@ -12,7 +12,13 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from typing import Any
 
-from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, DAEMONS, ENSEMBLES, UNIT_OF
+from ansible_collections.aurora.cluster.plugins.module_utils._components import (
+    COMPONENTS,
+    DAEMONS,
+    ENSEMBLES,
+    SERVICES,
+    UNIT_OF,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._endpoints import quorum
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import aligned, join_names
 
@@ -272,7 +278,8 @@ def plan(
     looks: host -> observed state. leaders: host -> how many ensembles it leads. drained: hosts whose agents an operator has drained; they stay drained.
     controller: the computer that runs the playbook.
     """
-    members = {host for component in ENSEMBLES for host in groups.get(component) or []}
+    # Load balancers go one at a time too, so that the others serve meanwhile.
+    members = {host for component in (*ENSEMBLES, *SERVICES) for host in groups.get(component) or []}
     agents = groups.get("mesos_slave") or []
     rows = [row(host, seen, wishes[host], controller) for host, seen in looks.items()]
     in_group = {name: {*(groups.get(name) or [])} for name in DAEMONS}

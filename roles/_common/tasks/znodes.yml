@@ -5,7 +5,7 @@
   aurora.cluster.zookeeper_acl:
     servers: "{{ ([inventory_hostname] if _common_znodes_administrator else groups['zookeeper']) | aurora.cluster.zk_endpoints(hostvars) }}"
     nodes: "{{ _common_znodes }}"
-    # Where services are announced (docs/services.md).
+    # Where services are announced (docs/announcing.md).
     creators: "{{ {'/aurora': 'executors'} if 'aurora' in _common_znodes else {} }}"
     administrator: "{{ _common_znodes_administrator }}"
   when: _common_required != 'none' and not ansible_check_mode

@@ -63,6 +63,7 @@ __cluster_balancer_haproxy_section:
   KillMode: mixed
   LimitNOFILE: 65536
   SuccessExitStatus: 143
+  SyslogLevel: notice # above the access log, which `collect` leaves out
   TimeoutStopSec: "{{ 'cluster_balancer_stop_wait' | aurora.cluster._read + 60 }}"
 
 # The executors' login for ZooKeeper, if the user has set one: from mesos_slave_files, or else the file at the same path on this machine.
@@ -101,14 +102,14 @@ __cluster_balancer_watched: "{{ hostvars | aurora.cluster._watcher_settings(grou
 # The user's lines may contain passwords.
 __cluster_balancer_files: >-
   {%- set balancer = __cluster_balancer_values -%}
-  {%- set rights = {'owner': 'root', 'group': 'cluster-balancer', 'mode': '0640'} -%}
+  {%- set rights = {'owner': 'root', 'group': 'cluster-balancer', 'mode': '0644'} -%}
   {%- set files = {balancer.settings ~ '/watcher.json': dict(rights, content=__cluster_balancer_watched | to_nice_json)} -%}
   {%- for name in ['haproxy.cfg', 'routes.map', 'certificates.list'] -%}
   {%-   set content = lookup('ansible.builtin.template', name ~ '.j2', template_vars={'balancer': balancer, 'draft': false}) -%}
   {%-   set secret = name == 'haproxy.cfg' and (balancer.global_lines + balancer.frontend_lines + balancer.backend_lines) | length > 0 -%}
-  {%-   set _ = files.update({balancer.settings ~ '/' ~ name: dict(rights, content=content, secret=secret)}) -%}
+  {%-   set _ = files.update({balancer.settings ~ '/' ~ name: dict(rights, content=content, secret=secret, mode='0640' if secret else '0644')}) -%}
   {%- endfor -%}
   {%- for certificate in balancer.certificates -%}
-  {%-   set _ = files.update({certificate.path: dict(rights, content=certificate.content, secret=true)}) -%}
+  {%-   set _ = files.update({certificate.path: dict(rights, content=certificate.content, secret=true, mode='0640')}) -%}
   {%- endfor -%}
   {{- files -}}

@@ -15,7 +15,9 @@ __firewall_members: "{{ (__firewall_machines | map(attribute='cluster_address', 
   | map(attribute='ansible_host', default=[]) | list) | flatten | select('match', '([0-9]+[.]){3}[0-9]+$|[0-9a-fA-F]*:[0-9a-fA-F:.]*$') | unique | sort }}"
 __firewall_allowed: "{{ __firewall_members + __firewall_admins }}"
 __firewall_admins: "{{ 'firewall_admin_cidrs' | aurora.cluster._read }}"
-__firewall_public: "{{ 'firewall_public_ports' | aurora.cluster._read }}"
+__firewall_public: "{{ 'firewall_public_ports' | aurora.cluster._read + __firewall_balancer_ports }}"
+__firewall_balancer_ports: "{{ [] if 'cluster_balancer' not in group_names else ['cluster_balancer_port' | aurora.cluster._read]
+  + (['cluster_balancer_https_port' | aurora.cluster._read] if 'cluster_balancer_certificates' | aurora.cluster._read else []) }}"
 __firewall_teams: "{{ 'firewall_team_cidrs' | aurora.cluster._read }}"
 # What the clients need. Without TLS, these ports would show passwords or the output of all tasks.
 __firewall_team_ports: "{{ (([aurora_scheduler_tls_port | default(0)] if 'aurora_scheduler' in group_names else [])

@@ -40,6 +40,7 @@ instances_cloudstack_admin_ports: ["22", "5050", "5051", "8081", "1338"]
 instances_cloudstack_team_cidrs: []
 # Aurora's scheduler with TLS, and the observer.
 instances_cloudstack_team_ports: ["8443", "1338"]
+instances_cloudstack_public_ports: []
 instances_cloudstack_peer_cidrs: []
 
 # How machines in isolated networks and VPC tiers are reached from outside: port_forward or static_nat. Nothing else needs it.

@@ -57,6 +57,8 @@
           rules:
             - cidrs: "{{ 'instances_cloudstack_team_cidrs' | aurora.cluster._read }}"
               ports: "{{ instances_cloudstack_team_ports }}"
+            - cidrs: [0.0.0.0/0]
+              ports: "{{ instances_cloudstack_public_ports }}"
       register: __instances_cloudstack_done
 
   # Of those that were deployed before another one failed, too.

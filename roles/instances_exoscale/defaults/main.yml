@@ -41,6 +41,7 @@ instances_exoscale_admin_ports: ["22", "5050", "5051", "8081", "1338"]
 instances_exoscale_team_cidrs: []
 # Aurora's scheduler with TLS, and the observer.
 instances_exoscale_team_ports: ["8443", "1338"]
+instances_exoscale_public_ports: []
 instances_exoscale_peer_cidrs: []
 
 # Groups whose machines are kept on different hypervisors, where they have more than one.

@@ -52,6 +52,8 @@
           rules:
             - cidrs: "{{ 'instances_exoscale_team_cidrs' | aurora.cluster._read }}"
               ports: "{{ instances_exoscale_team_ports }}"
+            - cidrs: [0.0.0.0/0]
+              ports: "{{ instances_exoscale_public_ports }}"
       register: __instances_exoscale_done
 
   # Of those that were deployed before another one failed, too.

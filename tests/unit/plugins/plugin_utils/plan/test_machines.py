@@ -44,6 +44,11 @@ def test_agents_come_first_and_leaders_last():
     assert found["refusals"] == []
 
 
+def test_load_balancers_go_one_at_a_time():
+    rows = plan(groups={**GROUPS, "cluster_balancer": ["tools", "agent2"]})["rows"]
+    assert [host for host, row in rows.items() if row["turn"] == "agents"] == ["agent1"]
+
+
 def test_nothing_to_do():
     found = plan({"agent1": seen(), "core1": seen()})
     assert not found["to_do"]
