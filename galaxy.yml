@@ -29,6 +29,7 @@ build_ignore:
   - changelogs/.plugin-cache.yaml
   - changelogs/config.yaml
   - changelogs/fragments
+  - client-settings
   - constraints.txt
   - docs/site
   - embedded/*/tests

@@ -21,3 +21,7 @@ __devtools_schedulers: "{{ hostvars | aurora.cluster._scheduler_addresses(groups
 # The ZooKeeper in which the schedulers elect their leader: what they are told, else the cluster's.
 __devtools_endpoints: "{{ (groups['aurora_scheduler'] | default([]) | map('extract', hostvars, 'aurora_scheduler_zk_endpoints')
   | select('defined') | first | default('')) or (groups['zookeeper'] | default([]) | aurora.cluster.zk_endpoints(hostvars)) }}"
+
+# For whom playbooks/client_settings.yml writes settings.
+__devtools_login: "{{ 'client_settings_login' | aurora.cluster._read }}"
+__devtools_password: "{{ _common_secrets.operator if __devtools_login == 'operator' else ('aurora_cluster_logins' | aurora.cluster._read)[__devtools_login] }}"

@@ -1,0 +1,17 @@
+---
+# Changes nothing on the machines. Writes the settings for Aurora's clients on a computer outside the cluster; docs/teams.md.
+- name: Check that the inventory has machines
+  ansible.builtin.import_playbook: _inventory.yml
+
+- name: Write the settings for a user's clients
+  # In a cluster without schedulers, the first machine reports the error.
+  hosts: aurora_scheduler:aurora_cluster[0]
+  gather_facts: false
+  strategy: ansible.builtin.linear
+  any_errors_fatal: true
+  vars_files: [../roles/_common/vars/main.yml]
+  tasks:
+    - name: Try the login and write the settings
+      ansible.builtin.include_role:
+        name: aurora.cluster.devtools
+        tasks_from: _client_settings

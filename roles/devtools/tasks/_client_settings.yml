@@ -1,0 +1,94 @@
+---
+- name: Check the login's name
+  ansible.builtin.fail:
+    msg: Nothing has been written. {{ problem }}
+  vars:
+    known: "{{ 'aurora_cluster_logins' | aurora.cluster._read | list + ['operator'] }}"
+    problem: >-
+      {% if groups['aurora_scheduler'] | default([]) | length == 0 %}The group aurora_scheduler has no hosts.
+      {%- elif _common_secured and __devtools_login not in known %}Set client_settings_login to one of {{ known | join(', ') }}, or add the
+      login to aurora_cluster_logins and run aurora.cluster.site.
+      {%- elif __devtools_login and not _common_secured %}The cluster has no logins, because aurora_cluster_security is none. Unset client_settings_login.
+      {%- endif %}
+  when: problem | default('', true) | length > 0
+  run_once: true
+
+- name: Ask the schedulers
+  when: "'aurora_scheduler' in group_names"
+  ignore_unreachable: true
+  check_mode: false
+  block:
+    # A scheduler rejects a wrong password also in a call that needs no login.
+    - name: Try the login
+      ansible.builtin.uri:
+        url: "{{ (hostvars | aurora.cluster._client_settings({'aurora_scheduler': [inventory_hostname]}, '', false)).scheduler_uris[0] }}/api"
+        method: POST
+        headers: {Content-Type: application/x-thrift}
+        body: '{{ [1, "getRoleSummary", 1, 0, {}] | to_json(separators=[",", ":"]) }}'
+        url_username: "{{ __devtools_login or omit }}"
+        url_password: "{{ __devtools_password if _common_secured else omit }}"
+        force_basic_auth: "{{ _common_secured }}"
+        ca_path: "{{ _common_authority if _common_tls else omit }}"
+        follow_redirects: none
+        use_netrc: false
+        use_proxy: false
+      register: __devtools_tried
+      failed_when: false # only the leader answers
+
+    - name: Read the certificate of the authority
+      ansible.builtin.slurp:
+        src: "{{ _common_authority }}"
+      register: __devtools_authority
+      when: _common_tls and __devtools_tried.status | default(0) == 200
+
+- name: Write the settings on the controller
+  run_once: true
+  delegate_to: localhost
+  become: false
+  vars:
+    ansible_connection: local
+    ansible_python_interpreter: "{{ ansible_playbook_python }}"
+    ansible_become: false
+    asked: "{{ ansible_play_hosts | select('in', groups['aurora_scheduler']) }}"
+    leader: "{{ asked | zip(asked | map('extract', hostvars, '__devtools_tried') | map(attribute='status', default=0))
+      | selectattr(1, 'eq', 200) | map('first') | first | default('') }}"
+    directory: "{{ 'client_settings_directory' | aurora.cluster._read | expanduser | realpath }}/{{ __devtools_login or 'everybody' }}"
+    certificate: "{{ devtools_cluster_name }}.crt"
+    entry: "{{ {'name': devtools_cluster_name, 'slave_root': devtools_slave_root}
+      | combine({'images': devtools_images} if devtools_images | length > 0 else {},
+        {'login': __devtools_login, 'password': __devtools_password} if _common_secured else {},
+        hostvars | aurora.cluster._client_settings(groups, certificate, false)) }}"
+  block:
+    - name: Fail if no scheduler accepted the login
+      ansible.builtin.fail:
+        msg: |-
+          Nothing has been written, because no scheduler accepted the settings. If you have changed the inventory, run aurora.cluster.site first.
+          {% for host in asked %}
+          - {{ host }}: {{ hostvars[host].__devtools_tried.msg | default('no answer') | trim }}
+          {% endfor %}
+      when: leader | length == 0
+
+    - name: Create the directory
+      ansible.builtin.file: # noqa: risky-file-permissions
+        path: "{{ directory }}"
+        state: directory
+
+    - name: Write the cluster's settings
+      ansible.builtin.copy:
+        content: "{{ [entry] | to_nice_json }}\n"
+        dest: "{{ directory }}/{{ devtools_cluster_name }}.json"
+        mode: "0600"
+      no_log: true
+
+    - name: Write the certificate of the authority
+      ansible.builtin.copy:
+        content: "{{ hostvars[leader].__devtools_authority.content | b64decode }}"
+        dest: "{{ directory }}/{{ certificate }}"
+        mode: "0644"
+      when: _common_tls
+
+    - name: Show the directory
+      aurora.cluster.show:
+        lines:
+          - The settings are in {{ directory }}. Copy its files to ~/.aurora/clusters.d on the user's computer.
+      when: not ansible_check_mode
