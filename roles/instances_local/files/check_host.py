@@ -20,7 +20,8 @@ import tempfile
 
 CONTAINER = "In a checkout of the collection, tools/container.sh up runs the machines in a container instead"
 # Where apt's own tools find Debian's default mirror. Ubuntu's package python-apt-common has this file too.
-APT_TEMPLATE = pathlib.Path("/usr/share/python-apt/templates/Debian.info")
+# Its name has a capital letter before version 3.
+APT_TEMPLATES = list(pathlib.Path("/usr/share/python-apt/templates").glob("[Dd]ebian.info"))
 
 # Mounts an overlay and makes a bridge and every namespace a machine needs, all of it in namespaces that end with the trial.
 TRIALS = {
@@ -283,9 +284,10 @@ def find_archives(mirror: str) -> list[str]:
     own = [line for line in debian if line.startswith(("http:", "https:", "mirror+file:"))]
     if any("-" not in line.split()[1] for line in own):
         return own
-    if not lines_of(*ask) or not APT_TEMPLATE.exists():
+    if not lines_of(*ask) or not APT_TEMPLATES:
         return []
-    found = re.search(r"^BaseURI: *https?(://\S+/debian)/?$", APT_TEMPLATE.read_text(encoding="utf-8"), re.MULTILINE)
+    template = APT_TEMPLATES[0].read_text(encoding="utf-8")
+    found = re.search(r"^BaseURI: *https?(://\S+/debian)/?$", template, re.MULTILINE)
     return [*find_archives(f"http{found[1]}"), f"http{found[1]}-security stable-security main"] if found else []
 
 

@@ -144,7 +144,7 @@ OWN = "https://own.example/debian/ bookworm main"
 )
 def test_machines_get_debians_archive_on_any_system_with_apt(tmp_path, monkeypatch, debian, others, expected):
     (tmp_path / "template").write_text("Suite: sid\nBaseURI: https://default.example/debian/\n")
-    monkeypatch.setattr(check_host, "APT_TEMPLATE", tmp_path / "template")
+    monkeypatch.setattr(check_host, "APT_TEMPLATES", [tmp_path / "template"])
     monkeypatch.setattr(check_host, "lines_of", lambda *ask: debian if "Origin: Debian" in ask else debian + others)
     assert check_host.find_archives("") == expected
     assert {line.split()[0] for line in check_host.find_archives("http://named.example")} == {"http://named.example"}
