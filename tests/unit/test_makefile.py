@@ -118,3 +118,19 @@ def test_what_is_left_out_is_named_and_fails_ci(tmp_path, missing, ci):
     assert done.returncode == bool(missing and ci)
     assert f"has no Python {missing}\n" in done.stdout if missing else done.stdout == ""
     assert ("older ansible-core" in done.stdout) == (missing == "3.13")
+
+
+@pytest.mark.parametrize("left_out", ["", "no Python 3.8"])
+def test_only_a_complete_run_counts_for_a_release(tmp_path, left_out):
+    for directory in ("tools", ".cache/venv/bin"):
+        (tmp_path / directory).mkdir(parents=True)
+    programs = {
+        "tools/stages.sh": "true",
+        "tools/left_out.sh": f"printf '{left_out}'",
+        ".cache/venv/bin/git": '[ "$1" = status ] || echo tree',
+    }
+    for name, script in programs.items():
+        (tmp_path / name).write_text(f"#!/bin/sh\n{script}\n")
+        (tmp_path / name).chmod(0o755)
+    make(tmp_path, "test", "false")
+    assert (tmp_path / ".cache/tested").exists() == (not left_out)
