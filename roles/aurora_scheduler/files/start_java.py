@@ -5,7 +5,8 @@
 That client, 3.4.14, takes a server's name from InetSocketAddress.toString(). Since Java 14, the result is "name/<unresolved>:2181", so the client
 never connects. This program puts a corrected copy of one class first on the class path. It changes no file of the scheduler.
 
-The scheduler's start script runs this program as $JAVA_HOME/bin/java. AURORA_JAVA_HOME names the real Java; without it, Java is found on the PATH.
+The scheduler's start script runs this program as $JAVA_HOME/bin/java, or as the first `java` on the PATH. AURORA_JAVA_HOME names the real Java;
+without it, Java is found on the rest of the PATH.
 """
 
 from __future__ import annotations
@@ -58,6 +59,10 @@ def main() -> None:
     for index, option in enumerate(arguments[:-1]):
         if option in CLASS_PATH_OPTIONS:
             arguments[index + 1] = correct_class_path(arguments[index + 1])
+    if "CLASSPATH" in os.environ and not set(arguments) & set(CLASS_PATH_OPTIONS):
+        os.environ["CLASSPATH"] = correct_class_path(os.environ["CLASSPATH"])
+    own = os.path.dirname(os.path.realpath(__file__))
+    os.environ["PATH"] = os.pathsep.join(entry for entry in os.get_exec_path() if os.path.realpath(entry) != own)
     os.environ.pop("JAVA_HOME", None)
     java = "java"
     if home := os.environ.get("AURORA_JAVA_HOME"):

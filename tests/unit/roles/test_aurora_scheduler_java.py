@@ -3,6 +3,8 @@
 
 from __future__ import annotations
 
+import json
+import os
 import runpy
 import subprocess
 import sys
@@ -10,6 +12,7 @@ import zipfile
 from pathlib import Path
 
 import pytest
+from run_ansible import run_ansible
 
 PROGRAM = Path(__file__).parents[3] / "roles/aurora_scheduler/files/start_java.py"
 NAMES = runpy.run_path(str(PROGRAM))
@@ -50,3 +53,41 @@ def test_the_corrected_class_comes_first(tmp_path, entry):
 def test_another_client_is_left_alone(tmp_path, name, code):
     arguments = ["-Da=b c", "-cp", str(make_jar(tmp_path / name, code)), "Main"]
     assert start(tmp_path, *arguments) == ["", *arguments]
+
+
+def test_a_script_that_ignores_java_home_gets_the_correction(tmp_path):
+    jar = make_jar(tmp_path / "zookeeper-3.4.14.jar", NAMES["FAULTY"])
+    programs = {"starter": f"#!{sys.executable}\n{PROGRAM.read_text()}", "real": '#!/bin/sh\necho "$CLASSPATH"\n'}
+    for name, text in programs.items():
+        (tmp_path / name).mkdir()
+        (tmp_path / name / "java").write_text(text)
+        (tmp_path / name / "java").chmod(0o755)
+    environment = {"PATH": f"{tmp_path}/starter:{tmp_path}/real", "CLASSPATH": str(jar), "TMPDIR": str(tmp_path)}
+    said = subprocess.check_output(["/bin/sh", "-c", "exec java Main"], env=environment, text=True, timeout=120)
+    assert Path(said.split(":")[0], NAMES["CLASS"]).read_bytes() == NAMES["CORRECTED"]
+
+
+@pytest.mark.ansible
+def test_the_role_checks_a_new_archive_before_it_is_in_use(tmp_path):
+    script = tmp_path / f"aurora-{'a' * 12}/bin/aurora-scheduler"
+    script.parent.mkdir(parents=True)
+    script.write_text(f"#!/bin/sh\nexec {tmp_path}/bin/java -cp zookeeper-3.4.14.jar\n")
+    (tmp_path / "release").write_text('JAVA_VERSION="21.0.5"\n')
+    given = {
+        "install_method": "archive",
+        "mesos_install_method": "none",
+        "archive_url": "/srv/aurora.tar",
+        "archive_checksum": f"sha256:{'A' * 64}",
+        "archive_directory": str(tmp_path / "aurora"),
+    }
+    variables = {f"aurora_scheduler_{name}": value for name, value in given.items()}
+    role = {"name": "aurora.cluster.aurora_scheduler", "tasks_from": "install", "rolespec_validate": False}
+    play = {"hosts": "all", "gather_facts": False, "vars": variables, "tasks": [{"ansible.builtin.include_role": role}]}
+    (tmp_path / "play.yml").write_text(json.dumps([play]))
+    done = run_ansible(
+        ["ansible-playbook", "--check", "-i", "here,", "-c", "local", tmp_path / "play.yml"],
+        cwd=PROGRAM.parents[3],
+        env={**os.environ, "ANSIBLE_NOCOLOR": "1", "ANSIBLE_PYTHON_INTERPRETER": sys.executable},
+    )
+    said = " ".join(done.stdout.split())
+    assert (done.returncode, f"{script} (aurora_scheduler_program) would run Java 21" in said) == (2, True), said
