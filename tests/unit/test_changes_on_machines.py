@@ -17,7 +17,7 @@ import yaml
 
 ROOT = Path(__file__).parents[2]
 WRITERS = {"copy", "template", "unarchive", "get_url", "assemble", "blockinfile", "lineinfile", "replace"}
-WRITERS |= {"apt", "package", "apt_repository", "deb822_repository", "cron"}
+WRITERS |= {"apt", "package", "apt_repository", "deb822_repository", "cron", "data_absent"}
 DESTRUCTIVE = re.compile(
     r"(?<![\w-])(rm|mv|cp|tee|truncate|purge|mask|unmask|-delete|sed -i|ln -\w*f\w*)(?![\w-])|(?<![\d=-])> ?/(?!dev/)"
 )
@@ -68,6 +68,7 @@ TASKS = {
 # File -> why its code may overwrite or remove.
 CODE = {
     "module_utils/_apt/calls.py": "its own policy-rc.d during one call; the user's file is restored",
+    "module_utils/_data_directories.py": STATE,
     "module_utils/_hosts/write.py": "a marked block in the hosts file",
     "module_utils/_ownership.py": "the record",
     "module_utils/_updates/note.py": NAMED,

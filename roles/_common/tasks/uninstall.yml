@@ -5,12 +5,10 @@
     role: "{{ _common_about.component }}"
     state: absent
 
-# The directory itself may be a disk of its own.
 - name: "Delete the state of {{ _common_about.title }}"
-  ansible.builtin.command:
-    argv: [find, "{{ item }}", -xdev, -mindepth, "1", -delete]
-    removes: "{{ item }}"
-  loop: "{{ ansible_facts[_common_fact].directories }}"
+  aurora.cluster.data_absent:
+    directories: "{{ ansible_facts[_common_fact].directories }}"
+    keep: "{{ _common_about.backups | default([]) }}"
   when: _common_with_data and ansible_facts[_common_fact].ownership.deployed
 
 - name: Reload systemd
