@@ -60,6 +60,11 @@ def read_installed_packages(with_removed: bool = False) -> dict[str, dict[str, s
     return found
 
 
+def list_held_packages() -> list[str]:
+    stanzas = (stanza for stanza in read_text(DPKG_STATUS).split("\n\n") if "\nStatus: hold " in stanza)
+    return [name for stanza in stanzas for name in re.findall(r"^Package: (\S+)", stanza, re.MULTILINE)]
+
+
 def find_edited(files: dict[str, str]) -> list[str]:
     """Return the configuration files that differ from their package. files: path -> MD5."""
     found = []
@@ -261,6 +266,7 @@ class Ownership:
             "files": [path for path in paths if self.owns(path)],
             "archives": [path for path in self.archives if self.owns(path)],
             "packages": [name for name in self.packages if name in ours],
+            "held_packages": sorted({*self.packages} & {*ours} & {*list_held_packages()}),
             "their_files": self.find_theirs(),
             "their_packages": [name for name in self.packages if name in installed and name not in ours],
             "conflicts": self.find_conflicts(run, changing),

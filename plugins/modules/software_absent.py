@@ -93,7 +93,8 @@ def main() -> None:
     except Failed as error:
         module.fail_json(msg=f"Cannot remove {', '.join(names)}: {error}")
     for name, reason in kept.items():
-        module.warn(f"{platform.node()}: the package {name} stays because {reason}")
+        remedy = f". To remove it, run `apt-mark unhold {name}` and `apt remove {name}`." if "on hold" in reason else ""
+        module.warn(f"{platform.node()}: the package {name} stays because {reason}{remedy}")
     module.exit_json(changed=bool(removed), removed=removed, kept=kept)
 
 

@@ -69,6 +69,9 @@ def _plan_removal(seen: Seen, removable: Sequence[str] | None, with_data: bool) 
         [f"package {name}" for name in ownership[key] if removable is None or name in removable]
         for key in ("packages", "their_packages")
     )
+    if held := [name for name in ownership.get("held_packages", []) if f"package {name}" in packages]:
+        packages = [package for package in packages if package.removeprefix("package ") not in held]
+        their_packages += [f"package {name} (on hold)" for name in held]
     data = [f"the data in {path}" for path in seen["directories"]] if with_data else []
     ours = [*units, *(["settings"] if len(ownership["files"]) > len(units) else []), *packages]
     ours += ownership["archives"] if removable is None else []
@@ -95,5 +98,5 @@ def show_removal(
     lines = aligned([("COMPONENT", "MACHINE", "STATE", "WHAT"), *grouped(rows)]) if rows else []
     states = {row["state"] for row in rows}
     if "keep" in states:
-        lines.append("The rows with `keep` name what this collection did not install.")
+        lines.append("The rows with `keep` name what this collection did not install, and packages on hold.")
     return lines + ([] if "remove" in states else ["There is nothing to remove."])
