@@ -28,6 +28,10 @@ OPTIONS = (*(f"Dpkg::Options::={option}" for option in KEEP_SETTINGS), "APT::Cmd
 # apt's own DPkg::Lock::Timeout covers neither the lock of the lists nor that of the downloads.
 PATIENCE, PAUSE = 600, 1
 LOCKED = re.compile(r"^E: Could not get lock |^dpkg: error: .* locked by another process", re.MULTILINE)
+BAD_SOURCE = (
+    "Check the machine's network and proxy, or correct or disable that source in /etc/apt/sources.list or /etc/apt/sources.list.d. "
+    "Then run the same command again."
+)
 FRONTEND_LOCK = "/var/lib/dpkg/lock-frontend"
 POLICY = "/usr/sbin/policy-rc.d"
 NO_STARTS = "#!/bin/sh\n# aurora.cluster is installing packages.\nexit 101\n"
@@ -111,7 +115,12 @@ class Apt:
 
     def refresh(self, strict: bool = False) -> None:
         """Update the package lists. strict: whether an archive that does not answer is an error."""
-        self.get("update", *(["--option=APT::Update::Error-Mode=any"] if strict else []))
+        try:
+            self.get("update", *(["--option=APT::Update::Error-Mode=any"] if strict else []))
+        except Failed as error:
+            if not strict or "for another process" in str(error):  # an installation adds a remedy of its own
+                raise
+            raise Failed(f"{str(error).rstrip('.')}. {BAD_SOURCE}") from error
 
     def refresh_source(self, source: str) -> None:
         """Update the lists of one file of sources, and keep all other lists."""

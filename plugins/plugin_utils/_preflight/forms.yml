@@ -73,6 +73,9 @@
   is: a number of seconds
 - variables: [cluster_balancer_addresses]
   commas: true
+- variables: [update_machines_until]
+  value: "(([01]?[0-9]|2[0-3]):[0-5][0-9])?"
+  is: a time from 00:00 to 23:59, in quotes
 - variables: ["*_hostname"]
   value: "[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?"
   is: a host name or address that other machines can use to reach this one

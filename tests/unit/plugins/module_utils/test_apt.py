@@ -47,6 +47,12 @@ def test_a_lock_that_stays_is_reported(machine, monkeypatch):
             machine.apt.refresh()
 
 
+def test_a_source_that_fails_is_named_with_the_remedy(machine):
+    machine.write("etc/apt/sources.list.d/gone.list", f"deb copy:{machine.root}/gone stable main\n")
+    with pytest.raises(Failed, match=r"/gone.* disable that source in /etc/apt/sources.list"):
+        machine.apt.refresh(strict=True)
+
+
 def test_the_lines_of_a_failed_script_are_shown(machine):
     script = 'echo "The disk is gone." >&2; for n in 1 2 3 4 5; do echo "advice $n"; done; exit 1'
     machine.publish("main", ("tool", "1", "", script))

@@ -103,6 +103,7 @@ def test_everybody_gets_what_was_meant(tmp_path, name, typed, meant):
         ("cluster_monitoring_interval", "0s", "must be at least"),
         ("cluster_monitoring_interval", "15", "must be a duration"),
         ("update_machines_until", "23:30", "is 23:30, which Ansible reads as 1410: put it in quotes"),
+        ("update_machines_until", "'24:00'", "a time from 00:00 to 23:59"),
         ("mesos_master_package_version", "1.10", "put it in quotes"),
     ],
 )
