@@ -81,6 +81,10 @@ REMEDY = (
     "Correct cluster_monitoring_receiver, cluster_monitoring_alerts_to or the cluster_monitoring_mail_* variables,"
     " and run the same command again."
 )
+PLAIN_MAIL = (
+    "Mail to cluster_monitoring_alerts_to is sent without STARTTLS and without a login. If the mail server needs them,"
+    " put the address into cluster_monitoring_receiver with email_configs instead (see the collection's docs/metrics.md)."
+)
 
 
 def hide_secrets(module: AnsibleModule, text: str) -> str:
@@ -124,6 +128,7 @@ def check_delivery(module: AnsibleModule, destinations: dict[str, int]) -> list[
             f"The test alert was not delivered by {', '.join(missing)}.",
             *([f"It was delivered by {', '.join(delivered)}."] if delivered else []),
             *(hide_secrets(module, line) for line in errors or [silent]),
+            *([PLAIN_MAIL] if "email" in missing else []),
             REMEDY,
         ]
         module.fail_json(msg="\n".join(lines))

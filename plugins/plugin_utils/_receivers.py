@@ -29,7 +29,10 @@ def alertmanager_settings(
         ]
     if urls:
         receiver["webhook_configs"] = [{"url": url} for url in urls]
-    receiver.update(other)
+    for name, value in other.items():
+        # A second mail address or webhook is added to those of alerts_to.
+        both = isinstance(receiver.get(name), list) and isinstance(value, list)
+        receiver[name] = [*receiver[name], *value] if both else value
     # Each test alert is a group of its own, so Alertmanager sends it immediately.
     test = {"matchers": [f'alertname="{TEST_ALERT}"'], "group_by": ["..."], "group_wait": "0s"}
     route = {"receiver": receiver["name"], "group_by": ["alertname"], "group_wait": "30s", "repeat_interval": "4h"}

@@ -158,3 +158,13 @@ def test_one_refusing_destination_of_two_fails_the_test(hook, tmp_path, status):
     with alertmanager(settings, tmp_path) as port:
         answer = run_module(settings, state="delivered", port=port)
     assert answer["msg"].startswith("The test alert was not delivered by webhook.")
+
+
+def test_mail_that_is_not_delivered_names_the_way_to_starttls(tmp_path):
+    with socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        settings = alertmanager_settings("a@example.org", "p@one", f"127.0.0.1:{closed.getsockname()[1]}", {})
+        with alertmanager(settings, tmp_path) as port:
+            answer = run_module(settings, state="delivered", port=port, timeout=1)
+    assert "without STARTTLS" in answer["msg"]
+    assert "email_configs" in answer["msg"]

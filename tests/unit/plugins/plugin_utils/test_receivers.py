@@ -30,6 +30,13 @@ def test_addresses_and_urls_reach_the_receiver(value, to, urls):
     assert [hook["url"] for hook in receiver.get("webhook_configs", [])] == urls
 
 
+def test_another_receiver_of_the_same_kind_replaces_no_destination():
+    other = {"email_configs": [{"to": "b@example.org"}], "webhook_configs": [{"url": "https://pager.example.org"}]}
+    [receiver] = alertmanager_settings(["a@example.org", HOOK], "a@b", "localhost:25", other)["receivers"]
+    assert [mail["to"] for mail in receiver["email_configs"]] == ["a@example.org", "b@example.org"]
+    assert [hook["url"] for hook in receiver["webhook_configs"]] == [HOOK, "https://pager.example.org"]
+
+
 @pytest.mark.parametrize("name", [TO, FROM])
 @pytest.mark.parametrize(
     "value", ["Prometheus", "mailto:ops@example.org", "a@b c@d", "a@b; c@d", "Ops <ops@example.org"]
