@@ -175,6 +175,19 @@ def test_check_mode_names_the_controller(play):
     assert "Write: would change the controller\n" in said, said
 
 
+def test_a_repeated_task_does_not_count_a_machine_twice(play):
+    tasks = ["{name: Again, debug: {}}"] * 5 + ["{name: Again, command: sleep 1.2}"]
+    _status, said = play(f"- {{hosts: one, gather_facts: false, tasks: [{', '.join(tasks)}]}}\n", columns=80)
+    assert "Again (one" in said, said
+    assert "machines done" not in said, said
+
+
+def test_debug_shows_the_item_of_its_loop(play):
+    tasks = "{debug: {var: item}, loop: [first]}, {debug: {var: job}, loop: [web], loop_control: {loop_var: job}}"
+    _status, said = play(f"- {{hosts: one, gather_facts: false, tasks: [{tasks}]}}\n")
+    assert said.startswith("item: first\njob: web\n"), said
+
+
 def test_check_mode_shows_what_would_change(play, tmp_path):
     content = '{name: Write it, ansible.builtin.copy: {content: "new\\n", dest: "%s/file"}, run_once: true}' % tmp_path
     looped = "{ansible.builtin.debug: {var: inventory_hostname}, loop: [1], run_once: true}"
