@@ -65,7 +65,8 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    changed, mounts = False, []
+    changed = False
+    mounts: list[str] = []
     for directory in module.params["directories"]:
         try:
             deleted, left = delete_data(directory, module.params["keep"], module.check_mode)
