@@ -116,7 +116,7 @@ def test_what_a_stranger_is_answered(monkeypatch, component, answer, told):
 
 
 def test_secrets_that_everybody_can_read(tmp_path):
-    for name, mode in (("ca.crt", 0o644), ("closed", 0o640), ("open", 0o644)):
+    for name, mode in (("ca.crt", 0o644), ("aurora-executor-stop-delay", 0o644), ("closed", 0o640), ("open", 0o644)):
         (tmp_path / name).touch()
         (tmp_path / name).chmod(mode)
     (tmp_path / "nowhere").symlink_to(tmp_path / "gone")
