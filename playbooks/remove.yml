@@ -35,6 +35,7 @@
         name: aurora.cluster.mesos_slave
         tasks_from: _drain_plan
       vars:
+        __mesos_slave_together: true
         mesos_slave_drain_agents: "{{ __aurora_cluster_machines | aurora.cluster.agent_names(hostvars) }}"
 
     - name: Drain the agents and wait until no tasks remain

@@ -1,5 +1,5 @@
 ---
-# The part of a plan that names the jobs which can delay the drain of mesos_slave_drain_agents.
+# The part of a plan that names the jobs which can delay the drain of mesos_slave_drain_agents, and the routes that it would interrupt.
 - name: Find the jobs with an SLA policy on the agents
   aurora.cluster.sla_policy_info:
     agents: "{{ mesos_slave_drain_agents }}"
@@ -15,4 +15,13 @@
       The SLA policies of these jobs can delay each drain by up to {{ __mesos_slave_drain.timeout }} s. After that,
       {{ 'the run stops' if __mesos_slave_drain.strict_sla else 'the drain continues with a warning' }}:
   when: __mesos_slave_policies.jobs | length > 0
+  run_once: true
+
+- name: Warn if a drain takes the last instance of a route
+  aurora.cluster.route_info:
+    routes: "{{ hostvars | aurora.cluster._routes(groups) }}"
+    members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
+    agents: "{{ mesos_slave_drain_agents }}"
+    together: "{{ __mesos_slave_together | default(false) }}"
+  when: hostvars | aurora.cluster._routes(groups) | length > 0
   run_once: true

@@ -1,4 +1,14 @@
 ---
+- name: Wait until the moved instances of the routes answer
+  aurora.cluster.route_info:
+    routes: "{{ hostvars | aurora.cluster._routes(groups) }}"
+    members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
+    agents: "{{ mesos_slave_drain_agents }}"
+    timeout: "{{ __mesos_slave_drain.timeout }}"
+    overload: "{{ __mesos_slave_drain.overload }}"
+  when: hostvars | aurora.cluster._routes(groups) | length > 0
+  run_once: true
+
 - name: Drain the Mesos agents
   aurora.cluster.agent_maintenance:
     state: drained

@@ -1,0 +1,88 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Find out which instances of the balancers' routes answer, and what a drain would mean for these routes."""
+
+from __future__ import annotations
+
+import csv
+import http.client
+from collections.abc import Collection, Iterable, Mapping
+from typing import Any, NamedTuple
+
+from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import fetch
+
+TIMEOUT = 5
+PLACED = ("ASSIGNED", "STARTING", "RUNNING")
+UNPLACED = ("PENDING", "THROTTLED", "DRAINING", "PREEMPTING", "RESTARTING")  # each of these becomes a placed task
+# Seconds for a scheduler to use an agent that has just come back. Upstream's tries a waiting task once a minute.
+PLACING = 90
+
+
+def read_servers(table: str) -> dict[str, set[str]]:
+    """Return backend -> its healthy servers (HOST:PORT), from HAProxy's statistics in CSV."""
+    found: dict[str, set[str]] = {}
+    for row in csv.DictReader(table.removeprefix("# ").splitlines()):
+        healthy = found.setdefault(row["pxname"], set())
+        if row["svname"] not in ("FRONTEND", "BACKEND") and row["status"].startswith("UP"):
+            healthy.add(row["svname"].lower())
+    return found
+
+
+def ask_balancers(members: Iterable[Mapping[str, Any]]) -> tuple[dict[str, set[str]], list[str]]:
+    """Return backend -> the servers that are healthy on every balancer that answers, and the errors of the other balancers."""
+    found: dict[str, set[str]] = {}
+    errors = []
+    for member in members:
+        for port in member["ports"]:
+            try:
+                status, body = fetch(member["host"], port, "/routes;csv", TIMEOUT, known={})
+                if status != 200:
+                    raise ValueError(f"HTTP {status}")
+                for backend, healthy in read_servers(body.decode()).items():
+                    found[backend] = found.get(backend, healthy) & healthy
+                break
+            except (OSError, ValueError, KeyError, http.client.HTTPException) as error:
+                errors.append(f"{member['host']}:{port}: {getattr(error, 'reason', error)}")
+    return found, errors
+
+
+class Outlook(NamedTuple):
+    """What a drain means for one route."""
+
+    last: bool  # whether it takes all instances that answer
+    coming: list[str]  # instances that should answer on other agents, but do not yet
+    wait: bool  # whether there is still hope for one of them
+
+
+def foresee(
+    tasks: Iterable[Mapping[str, Any]],
+    healthy: Collection[str],
+    leaving: Collection[str],
+    open_agents: Collection[str],
+    since: float,
+    waited: float,
+) -> Outlook:
+    """Return the outlook of a route whose job has these active tasks.
+
+    since: the time before which a task's last event must lie to count as broken instead of starting. waited: seconds that the drain has waited.
+    """
+    here = elsewhere = wait = False
+    coming, unplaced, used = [], [], set()
+    for task in tasks:
+        assigned, status = task["assignedTask"], task["status"]
+        name, host = f"instance {assigned.get('instanceId', 0)} ({status})", assigned.get("slaveHost", "")
+        if status in UNPLACED:
+            unplaced.append((name, status))
+        if status not in PLACED:
+            continue
+        used.add(host)
+        if any(f"{host.lower()}:{port}" in healthy for port in assigned.get("assignedPorts", {}).values()):
+            here, elsewhere = here or host in leaving, elsewhere or host not in leaving
+        elif host not in leaving:
+            coming.append(name)
+            wait = wait or task["taskEvents"][-1]["timestamp"] / 1000 > since
+    # Without such an agent, an instance of a job with `host: limit:1` waits for the very agent that is away.
+    if {*open_agents} - {*leaving} - used:
+        coming += [name for name, _status in unplaced]
+        wait = wait or (waited < PLACING and any(status != "THROTTLED" for _name, status in unplaced))
+    return Outlook(here and not elsewhere, sorted(coming), here and wait)

@@ -1,0 +1,160 @@
+#!/usr/bin/python
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: route_info
+author: The aurora.cluster authors (!UNKNOWN)
+version_added: 1.0.0
+short_description: List the healthy instances of each route, and prepare a drain (internal)
+description:
+  - Asks the balancers. An instance is healthy if it passes the check of every balancer that answers.
+  - With O(agents), the module waits until the instances that have moved to other agents answer. It warns if the drain takes a route's last instance.
+  - It fails instead if that route has an instance which should answer on another agent by now.
+options:
+  routes:
+    description: The routes, each with C(name), C(job) and C(backend).
+    type: list
+    elements: dict
+    required: true
+  members:
+    description: The balancers, masters and schedulers, as returned by the filter P(aurora.cluster.cluster_members#filter).
+    type: dict
+    required: true
+  agents:
+    description: The names of the agents that are about to be drained.
+    type: list
+    elements: str
+    default: []
+  together:
+    description: Whether O(agents) are drained at the same time. Otherwise, the module looks at the drain of each agent by itself.
+    type: bool
+    default: true
+  timeout:
+    description: Seconds to wait for moved instances. With V(0), and in check mode, the module only warns.
+    type: int
+    default: 0
+  overload:
+    description: Whether to warn instead of failing.
+    type: bool
+    default: false
+extends_documentation_fragment:
+  - ansible.builtin.action_common_attributes
+attributes:
+  check_mode:
+    support: full
+  diff_mode:
+    support: none
+  platform:
+    platforms: linux
+"""
+
+EXAMPLES = r"""
+- name: Count the healthy instances of each route
+  aurora.cluster.route_info:
+    routes: "{{ hostvars | aurora.cluster._routes(groups) }}"
+    members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
+"""
+
+RETURN = r"""
+healthy:
+  description: Each route that a balancer knows, with its healthy instances.
+  returned: success
+  type: dict
+  sample: {"shop.example.org": ["agent1:31729", "agent2:31664"]}
+errors:
+  description: Why balancers did not answer.
+  returned: success
+  type: list
+  elements: str
+"""
+
+import http.client
+import time
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.aurora.cluster.plugins.module_utils import _leader
+from ansible_collections.aurora.cluster.plugins.module_utils._agents import maintenance, reconciliation, routes
+from ansible_collections.aurora.cluster.plugins.module_utils._agents.capacity import open_to_tasks
+from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
+
+PAUSE = 1
+TAKING_OVER = 120  # seconds in which another master or scheduler has to lead
+ERRORS = (maintenance.Refused, _leader.Absent, _leader.Declined, OSError, ValueError, http.client.HTTPException)
+
+
+def look_ahead(params: dict[str, Any], waited: float) -> list[tuple[str, routes.Outlook]]:
+    """Return the outlook of each drain for each route, with the words for a last instance."""
+    members = params["members"]
+    servers, errors = routes.ask_balancers(members["cluster_balancer"])
+    if not servers:
+        raise ValueError(f"No balancer answers: {'; '.join(errors)}")
+    agents = maintenance.Mesos(members["mesos_master"]).state()["slaves"]
+    open_agents = {agent["hostname"] for agent in agents if open_to_tasks(agent)}
+    jobs: dict[str, list[dict[str, Any]]] = {}
+    for task in reconciliation.wanted(_leader.Leader(members["aurora_scheduler"], 0)):
+        jobs.setdefault("{role}/{environment}/{name}".format_map(task["assignedTask"]["task"]["job"]), []).append(task)
+    since = time.time() - params["timeout"]
+    return [
+        (
+            f"Draining {', '.join(leaving)} takes the last healthy instance of the route {route['name']} ({route['job']}).",
+            routes.foresee(tasks, servers.get(route["backend"], ()), leaving, open_agents, since, waited),
+        )
+        for route in params["routes"]
+        if (tasks := jobs.get(route["job"]))
+        for leaving in ([params["agents"]] if params["together"] else [[agent] for agent in params["agents"]])
+    ]
+
+
+def prepare_drain(module: AnsibleModule) -> None:
+    params, began = module.params, time.monotonic()
+    timeout = 0 if module.check_mode else params["timeout"]
+    while True:
+        waited = time.monotonic() - began
+        try:
+            outlooks = look_ahead(params, waited)
+            if waited >= timeout or not any(outlook.wait for _words, outlook in outlooks):
+                break
+        except ERRORS as error:
+            if waited >= min(timeout, TAKING_OVER) or not isinstance(error, (maintenance.Absent, _leader.Absent)):
+                module.warn(f"Cannot tell whether a drain takes the last instance of a route. {error}")
+                return
+        time.sleep(PAUSE)
+    for words, outlook in outlooks:
+        if outlook.last and outlook.coming and timeout and not params["overload"]:
+            module.fail_json(
+                msg=f"{words} These instances do not answer after {waited:.0f} s: {', '.join(outlook.coming)}. The drain has not begun. "
+                "Find the reason with `aurora job status`, or drain anyway with -e mesos_slave_drain_overload=true."
+            )
+        if outlook.last:
+            module.warn(f"{words} Its requests fail unless an instance answers on another agent.")
+
+
+@reported
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "routes": {"type": "list", "elements": "dict", "required": True},
+            "members": {"type": "dict", "required": True},
+            "agents": {"type": "list", "elements": "str", "default": []},
+            "together": {"type": "bool", "default": True},
+            "timeout": {"type": "int", "default": 0},
+            "overload": {"type": "bool", "default": False},
+        },
+        supports_check_mode=True,
+    )
+    params = module.params
+    if params["agents"] and {"mesos_master", "aurora_scheduler"} <= {*params["members"]}:
+        prepare_drain(module)
+    servers, errors = routes.ask_balancers(params["members"]["cluster_balancer"])
+    healthy = {
+        route["name"]: sorted(servers[route["backend"]]) for route in params["routes"] if route["backend"] in servers
+    }
+    module.exit_json(changed=False, healthy=healthy, errors=errors)
+
+
+if __name__ == "__main__":
+    main()
