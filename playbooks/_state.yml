@@ -30,6 +30,14 @@
       register: __aurora_cluster_state
       run_once: true
 
+    - name: Count the healthy instances of each route
+      aurora.cluster.route_info:
+        routes: "{{ hostvars | aurora.cluster._routes(groups) }}"
+        members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
+      register: __aurora_cluster_routes
+      run_once: true
+      when: hostvars | aurora.cluster._routes(groups) | length > 0
+
 - name: Detect the monitoring machine
   ansible.builtin.import_playbook: _monitored.yml
 

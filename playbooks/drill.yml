@@ -86,6 +86,7 @@
   vars:
     __timeout: 300
     __members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
+    __targets: "{{ hostvars | aurora.cluster._route_targets(groups, __aurora_cluster_routes.healthy | default({})) }}"
   tasks:
     - name: Lock the cluster
       ansible.builtin.include_tasks: tasks/lock.yml
@@ -101,7 +102,7 @@
 
     - name: Show the results
       aurora.cluster.show:
-        lines: "{{ __aurora_cluster_drills | aurora.cluster.drill_table }}"
+        lines: "{{ __aurora_cluster_drills | aurora.cluster.drill_table(hostvars | aurora.cluster._routes(groups) | length > 0) }}"
       run_once: true
       when: not ansible_check_mode
 

@@ -35,11 +35,26 @@
 
 - name: Inject the failure and watch the cluster
   when: __aurora_cluster_drill.hosts | length > 0 and not ansible_check_mode
+  vars:
+    __sends: "{{ __targets | length > 0 and __failure != 'reboot' }}" # no machine could send during the reboot
   block:
     - name: Install the tools needed to isolate a machine
       aurora.cluster.deb_packages:
         packages: [nftables]
       when: __failure == 'cut-off' and inventory_hostname in __aurora_cluster_drill.hosts
+
+    # The unit ends by itself if this run is interrupted.
+    - name: Start to send requests to the routes
+      ansible.builtin.shell:
+        cmd: |
+          systemctl stop aurora-cluster-requests.service 2>/dev/null
+          systemd-run --quiet --collect --unit=aurora-cluster-requests --property=RuntimeMaxSec={{ 3 * __timeout }} \
+            --property=StandardOutput=truncate:/run/aurora-cluster-requests \
+            python3 -c {{ lookup('ansible.builtin.file', 'send_requests.py') | quote }} {{ __targets | map('quote') | join(' ') }}
+      changed_when: true
+      delegate_to: "{{ __aurora_cluster_drill.observer }}"
+      run_once: true
+      when: __sends
 
     - name: Record the start time
       ansible.builtin.set_fact:
@@ -90,9 +105,23 @@
       delegate_to: "{{ __aurora_cluster_drill.observer }}"
       run_once: true
 
+    - name: Record the time until the cluster was healthy
+      ansible.builtin.set_fact:
+        __aurora_cluster_whole: "{{ now().timestamp() - __aurora_cluster_began | float - __aurora_cluster_drill.lasts }}"
+      run_once: true
+
+    - name: Count the failed requests
+      ansible.builtin.command:
+        argv: [sh, -c, systemctl stop aurora-cluster-requests.service; cat /run/aurora-cluster-requests && rm /run/aurora-cluster-requests]
+      register: __requests
+      changed_when: true
+      delegate_to: "{{ __aurora_cluster_drill.observer }}"
+      run_once: true
+      when: __sends
+
     - name: Record the result
       ansible.builtin.set_fact:
         __aurora_cluster_drills: "{{ __aurora_cluster_drills | default([]) + [__aurora_cluster_drill | aurora.cluster.drill_result(__before, __after,
           __aurora_cluster_led | float if __aurora_cluster_drill.led else none,
-          now().timestamp() - __aurora_cluster_began | float - __aurora_cluster_drill.lasts)] }}"
+          __aurora_cluster_whole | float, __requests.stdout | default(''))] }}"
       run_once: true

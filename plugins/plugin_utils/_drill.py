@@ -126,8 +126,13 @@ def drill(name: str, state: Mapping, groups: Mapping, hostvars: Mapping) -> dict
     }
 
 
-def drill_result(drill: Mapping, before: Mapping, after: Mapping, led: float | None, whole: float) -> dict:
-    """Return what became of a failure: seconds until each ensemble was led and until the cluster was whole, tasks lost, agents that are others."""
+def drill_result(
+    drill: Mapping, before: Mapping, after: Mapping, led: float | None, whole: float, requests: str = ""
+) -> dict:
+    """Return what became of a failure: seconds until each ensemble was led and until the cluster was healthy, tasks lost, agents that are others.
+
+    requests: how many requests to the routes failed, as '0 of 120'.
+    """
     running = {task["id"] for task in after["tasks"] if task["state"] == "TASK_RUNNING"}
     ids = {agent["name"]: agent["id"] for agent in after["agents"] if agent["active"]}
     lost = [task["id"] for task in before["tasks"] if task["state"] == "TASK_RUNNING" and task["id"] not in running]
@@ -147,9 +152,14 @@ def drill_result(drill: Mapping, before: Mapping, after: Mapping, led: float | N
         f"{len(changed)} of {len(before['agents'])}",
         DRILLS[drill["name"]][1],
     )
-    return {"row": row, "problems": problems}
+    return {"row": row, "problems": problems, "failed_requests": requests}
 
 
-def drill_table(results: list[Mapping]) -> list[str]:
+def drill_table(results: list[Mapping], routed: bool = False) -> list[str]:
+    """Return the lines of the results. routed: whether the cluster has a route."""
     head = ("FAILURE", "MACHINE", "LEADER AFTER", "HEALTHY AFTER", "TASKS LOST", "NEW AGENT IDS", "LIMITED BY")
-    return aligned([head, *(result["row"] for result in results)])
+    rows = [head, *(result["row"] for result in results)]
+    if routed:
+        column = ["FAILED REQUESTS", *(result.get("failed_requests") or "-" for result in results)]
+        rows = [(*row[:-1], cell, row[-1]) for row, cell in zip(rows, column, strict=True)]
+    return aligned(rows)

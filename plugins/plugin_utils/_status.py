@@ -25,11 +25,13 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import 
     join_names,
     node_exporters,
 )
+from ansible_collections.aurora.cluster.plugins.plugin_utils._route_summary import describe_routes, tabulate_routes
 from ansible_collections.aurora.cluster.plugins.plugin_utils._summary import cluster_units, interfaces, machines
 
 # The variables in which the machines keep their answers; see playbooks/status.yml.
 UNITS = "__aurora_cluster_daemons"
 STATE = "__aurora_cluster_state"
+ROUTES = "__aurora_cluster_routes"
 UNKNOWN = "unknown"
 MANY = 20  # machines that a terminal shows one by one
 
@@ -242,7 +244,7 @@ def verdict(name: str, problems: list[str], advice: list[str]) -> list[str]:
 def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> dict:
     """Return problems, advice, tables (title, head, rows), facts (name, text), the plan's lines, interfaces (name, URL), and all as text.
 
-    machines, components, agents and certificates have the same values by name, for scripts.
+    machines, components, agents, routes and certificates have the same values by name, for scripts.
     backups: those that are there, the newest last.
     """
     asked = [hostvars[host][STATE] for host in hostvars if "problems" in hostvars[host].get(STATE, {})]
@@ -269,6 +271,8 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
     no_exporter = plan["node_exporters"]["missing"]
     unsecured, secure_it = half_secured(groups, hostvars)
     to_do = [row for row in plan["rows"] if row["state"] != SAME and not unsecured]
+    healthy = [hostvars[host][ROUTES]["healthy"] for host in hosts if "healthy" in hostvars[host].get(ROUTES, {})]
+    routes = describe_routes(hostvars, groups, healthy[0] if healthy else {})
     tables = [
         (
             "Machines",
@@ -277,6 +281,7 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
         ),
         ("Components", ("COMPONENT", "VERSION", "LEADER", "FOLLOWERS"), components(groups, hostvars, state["members"])),
         ("Agents", ("AGENT", "CPUS", "MEMORY (MB)", "DISK (MB)", "TASKS"), agents(state)),
+        ("Routes", ("ROUTE", "ADDRESS", "JOB", "HEALTHY INSTANCES"), tabulate_routes(routes)),
         (
             "What aurora.cluster.site would do",
             ("COMPONENT", "MACHINE", "PLAN", "WHY"),
@@ -290,6 +295,8 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
         ("Tasks", _tasks(groups, state)),
         ("Last backup", f"{age(backups[-1])} old, {backups[-1]}" if backups else "none on the controller"),
     ]
+    if empty := [name for name, route in routes.items() if route["instances"] == []]:
+        facts.append(("Routes", f"no healthy instance, so requests get status 503: {', '.join(empty)}"))
     if deployed := certificates(groups, hostvars):
         facts.append(("Certificates", _first_expiry(deployed)))
     if silent:
@@ -323,6 +330,7 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
     text = [line for title, head, rows in tables for line in [*aligned([head, *short.get(title, rows)]), ""]]
     return {
         **_by_name(groups, hostvars, rows, state),
+        "routes": routes,
         "certificates": deployed,
         "advice": advice,
         "problems": problems,
