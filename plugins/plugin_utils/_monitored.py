@@ -13,6 +13,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups i
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import MACHINE, raw
 
+BALANCER = "cluster_balancer"
 UNITS = frozenset(COMPONENTS["cluster_monitoring"].ports.values())
 PROMETHEUS = COMPONENTS["cluster_monitoring"].ports["cluster_monitoring_port"]
 
@@ -33,6 +34,7 @@ def _pages(groups: Groups, hostvars: Any, tls: bool) -> Iterator[tuple[str, str,
 def targets(groups: Groups, hostvars: Any, machine: str, tls: bool) -> list[dict[str, object]]:
     """Return what Prometheus asks, in the form of its file_sd_configs: the exporter for each daemon, and each machine for its own figures."""
     exporter = f"127.0.0.1:{setting(hostvars, groups, 'cluster_monitoring_exporter_port', machine)}"
+    pages = list(_pages(groups, hostvars, tls))
     daemons: list[dict[str, object]] = [
         {
             "targets": [exporter],
@@ -44,7 +46,14 @@ def targets(groups: Groups, hostvars: Any, machine: str, tls: bool) -> list[dict
                 "machine": host,
             },
         }
-        for component, host, port, url in _pages(groups, hostvars, tls)
+        for component, host, port, url in pages
+        if component != BALANCER
+    ]
+    # HAProxy speaks Prometheus' format itself. The metrics of its single servers would change with every task.
+    daemons += [
+        {"targets": [f"{host}:{port}"], "labels": {"__param_scope": "backend", "component": component, "machine": host}}
+        for component, host, port, _url in pages
+        if component == BALANCER
     ]
     machines: list[dict[str, object]] = [
         {

@@ -3,6 +3,7 @@
 """Answers http://127.0.0.1:PORT/?target=URL with the figures of that page of Mesos or Aurora, or of ZooKeeper, for Prometheus.
 
 Started with the port, and with the file of Prometheus' targets: only these get to see the cluster's login.
+/tasks lists the tasks that announce a port named metrics.
 """
 
 from __future__ import annotations
@@ -10,6 +11,7 @@ from __future__ import annotations
 import contextlib
 import functools
 import json
+import os
 import re
 import socket
 import ssl
@@ -22,6 +24,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from urllib.parse import parse_qs, urlsplit
 
+import announced
 import fetch  # plugins/module_utils/_look/fetch.py, which the role puts beside this file
 from prometheus_client import CONTENT_TYPE_LATEST, CollectorRegistry, generate_latest
 from prometheus_client.core import UntypedMetricFamily
@@ -153,16 +156,21 @@ class Exporter(BaseHTTPRequestHandler):
         url = parse_qs(urlsplit(self.path).query).get("target", [""])[0]
         registry = CollectorRegistry(auto_describe=False)
         try:
-            found = Figures(figures_of(url, url in urls_in(self.targets, self.targets.stat().st_mtime_ns)))
-            if not found.numbers:
-                raise ValueError("the response contains no metrics")
-            registry.register(found)
-            body = generate_latest(registry)
+            if self.path == "/tasks":  # after an error, Prometheus keeps the last list
+                url = os.environ.get("ANNOUNCER_ENSEMBLE", "")
+                targets = announced.find_targets(url, os.environ.get("ANNOUNCER_PATH", ""))
+                kind, body = "application/json", json.dumps(targets).encode()
+            else:
+                found = Figures(figures_of(url, url in urls_in(self.targets, self.targets.stat().st_mtime_ns)))
+                if not found.numbers:
+                    raise ValueError("the response contains no metrics")
+                registry.register(found)
+                kind, body = CONTENT_TYPE_LATEST, generate_latest(registry)
         except (OSError, ValueError, HTTPException) as error:
             self.send_error(502, re.sub(r"[^ -~]+", " ", f"{url}: {getattr(error, 'reason', error)}")[:500])
             return
         self.send_response(200)
-        self.send_header("Content-Type", CONTENT_TYPE_LATEST)
+        self.send_header("Content-Type", kind)
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
         self.wfile.write(body)

@@ -39,16 +39,25 @@ __cluster_monitoring_exporter:
   unit_section: {}
   service_section: "{{ __cluster_monitoring_service_section | combine({'CapabilityBoundingSet': '', 'ProtectSystem': 'strict'}) }}"
   environment_file: /etc/default/cluster-exporter
-  environment: {}
+  environment:
+    ANNOUNCER_ENSEMBLE: "{{ __cluster_monitoring_announcing.ensemble }}"
+    ANNOUNCER_PATH: "{{ __cluster_monitoring_announcing.path }}"
   directories: {/usr/local/lib/cluster-exporter: {owner: root, group: root, mode: "0755"}}
   files: "{{ {
     '/usr/local/lib/cluster-exporter/exporter.py': {'content': lookup('ansible.builtin.file', 'exporter.py', rstrip=false)}
+      | combine(__cluster_monitoring_rights),
+    '/usr/local/lib/cluster-exporter/announced.py': {'content': lookup('ansible.builtin.file', 'announced.py', rstrip=false)}
+      | combine(__cluster_monitoring_rights),
+    '/usr/local/lib/cluster-exporter/znodes.py': {'content': lookup('ansible.builtin.file', __cluster_monitoring_znodes, rstrip=false)}
       | combine(__cluster_monitoring_rights),
     '/usr/local/lib/cluster-exporter/fetch.py': {'content': lookup('ansible.builtin.file', __cluster_monitoring_fetch, rstrip=false)}
       | combine(__cluster_monitoring_rights)} }}"
   programs: "{{ __cluster_monitoring_programs }}"
 # With which the collection's modules ask the daemons too.
 __cluster_monitoring_fetch: "{{ role_path }}/../../plugins/module_utils/_look/fetch.py"
+__cluster_monitoring_znodes: "{{ role_path }}/../../plugins/module_utils/_look/znodes.py"
+__cluster_monitoring_announcing: "{{ hostvars | aurora.cluster._announcing(groups) if groups['aurora_scheduler'] | default([])
+  else {'ensemble': '', 'path': ''} }}"
 
 __cluster_monitoring_prometheus:
   unit: cluster-prometheus.service
@@ -90,6 +99,24 @@ __cluster_monitoring_settings:
     - job_name: cluster
       file_sd_configs:
         - files: [targets.json]
+      # The label route is the route's name in the inventory, from HAProxy's name for it.
+      metric_relabel_configs:
+        - {source_labels: [proxy], regex: "route:(.*)", target_label: route}
+        - {source_labels: [route], regex: "_(:.*)?", target_label: route, replacement: "*$1"}
+        - &slash {source_labels: [route], regex: "([^:]*):(.*)", target_label: route, replacement: $1/$2}
+        - *slash
+        - *slash
+    - job_name: tasks
+      http_sd_configs:
+        - url: http://127.0.0.1:{{ cluster_monitoring_exporter_port }}/tasks
+          refresh_interval: "{{ 'cluster_monitoring_interval' | aurora.cluster._read }}"
+      sample_limit: 10000
+      # No job may set off or silence the cluster's alerts with a metric of the same name.
+      metric_relabel_configs:
+        - source_labels: [__name__]
+          regex: ((master|slave|task_store|zk|node|haproxy|framework|scheduler_backup|certificate|authority|jvm_memory_heap_mb)_.*)
+          target_label: __name__
+          replacement: exported_$1
   alerting:
     alertmanagers: "{{ [{'static_configs': [{'targets': ['127.0.0.1:' ~ cluster_monitoring_alertmanager_port]}]}] if __cluster_monitoring_sends else [] }}"
 
@@ -129,8 +156,27 @@ __cluster_monitoring_service_section:
   ProtectHome: "yes"
   ProtectSystem: full
 
-# What the page and Grafana's dashboard show. Lines without a name are one for each machine, and of many machines the highest.
-__cluster_monitoring_graphs:
+# What the page and Grafana's dashboard show. Lines without a name are one for each machine (or `label`), and of many the highest.
+__cluster_monitoring_graphs: "{{ __cluster_monitoring_cluster_graphs
+  + (__cluster_monitoring_route_graphs if groups['cluster_balancer'] | default([]) else []) }}"
+__cluster_monitoring_route_graphs:
+  - title: Requests per second
+    label: route
+    lines:
+      - query: topk(8, sum by (route) (rate(haproxy_backend_http_responses_total{route!=""}[5m])))
+  - title: Requests with status 500 or above
+    label: route
+    unit: share
+    lines:
+      - query: >-
+          topk(8, sum by (route) (rate(haproxy_backend_http_responses_total{route!="", code="5xx"}[5m]))
+          / (sum by (route) (rate(haproxy_backend_http_responses_total[5m])) > 0))
+  - title: Response time of the last 1024 requests
+    label: route
+    unit: ms
+    lines:
+      - query: topk(8, 1000 * max by (route) (haproxy_backend_response_time_average_seconds{route!=""}))
+__cluster_monitoring_cluster_graphs:
   - title: Tasks
     lines:
       - {name: running, query: sum(master_tasks_running)}

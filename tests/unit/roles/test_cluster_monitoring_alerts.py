@@ -17,6 +17,9 @@ HEALTHY = {
     'up{component="zookeeper", instance="a:2181", machine="a"}': 1,
     'up{component="mesos_master", instance="a:5050", machine="a"}': 1,
     'up{component="aurora_scheduler", instance="a:8081", machine="a"}': 1,
+    'up{job="tasks", instance="a:31000"}': 0,
+    'haproxy_backend_active_servers{machine="a", proxy="no-route"}': 0,
+    'haproxy_backend_active_servers{machine="a", route="*"}': 2,
     'zk_leads{machine="a"}': 1,
     'zk_leads{machine="b"}': 0,
     'master_elected{machine="a"}': 1,
@@ -54,6 +57,7 @@ WRONG = {
     "AgentIsNotRegistered": {'slave_registered{machine="a"}': 0},
     # The embedded scheduler leaves out a state that no task has.
     "ServiceKeepsCrashing": {'task_store_THROTTLED{machine="a"}': "1 stale 1 1 stale " * 4},
+    "RouteHasNoInstance": {'haproxy_backend_active_servers{machine="a", route="shop"}': 0},
     "BackupFailed": {'scheduler_backup_failed{machine="a"}': "0x10 1x9"},
     "TasksArePending": {'task_store_PENDING{machine="a"}': 2},
     "ClusterIsFull": {'master_mem_percent{machine="a"}': 0.95},

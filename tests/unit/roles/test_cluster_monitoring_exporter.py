@@ -22,7 +22,10 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._certificates impor
 from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import Secrets
 
 ROOT = Path(__file__).parents[3]
-FILES = ("roles/cluster_monitoring/files/exporter.py", "plugins/module_utils/_look/fetch.py")
+FILES = (
+    *(f"roles/cluster_monitoring/files/{name}.py" for name in ("exporter", "announced")),
+    *(f"plugins/module_utils/_look/{name}.py" for name in ("fetch", "znodes")),
+)
 # As the unit starts it, but with credentials of the test's own.
 START = (
     "import runpy, sys, fetch; fetch.CREDENTIALS = sys.argv.pop(1); runpy.run_path('exporter.py', run_name='__main__')"
