@@ -63,3 +63,9 @@ aurora_cluster:
         devtools1:
           instances_local_number: 7
           instances_local_memory: 512M
+    cluster_balancer:
+      vars:
+        # A host name, or "*" for all others, to a job with `announce`; docs/services.md.
+        cluster_balancer_routes:
+          "*": www-data/prod/hello_web
+      hosts: {devtools1: }

@@ -77,3 +77,43 @@
               A task that stays PENDING usually needs more CPU, memory or disk than any agent has available. See {{ __page }} for the pending reason, or
               run `aurora job status {{ __job }}` on {{ inventory_hostname }} for the task's events. Then run this playbook again.
               On slow machines, raise hello_world_timeout.
+
+    - name: Start hello_web, and ask it through the balancer
+      when: __route | length > 0
+      vars:
+        __route: "{{ hostvars | aurora.cluster._routes(groups) | selectattr('job', 'equalto', 'www-data/prod/hello_web') | first | default({}) }}"
+        __instances: "{{ [2, groups['mesos_slave'] | default([]) | length] | min or 2 }}"
+      block:
+        - name: Launch hello_web and wait until it is running
+          aurora.cluster.aurora_job:
+            key: "{{ __cluster }}/{{ __route.job }}"
+            content: "{{ lookup('ansible.builtin.file', 'hello_web.aurora', rstrip=false) | replace('instances=2', 'instances=' ~ __instances)
+              | replace(\"cluster='example'\", \"cluster='\" ~ __cluster ~ \"'\") }}"
+            timeout: "{{ __timeout }}"
+          register: __web
+
+        - name: Wait until the balancer sends requests to each instance
+          aurora.cluster.route_info:
+            routes: ["{{ __route }}"]
+            members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
+          register: __routed
+          until: __routed.healthy[__route.name] | default([]) | length >= __web.tasks | length
+          retries: "{{ __timeout }}"
+          delay: 1
+          failed_when: false # the next task says why
+          when: not ansible_check_mode
+
+        - name: Fail if the balancer does not reach hello_web
+          ansible.builtin.fail:
+            msg: >-
+              {{ __route.job }} is running, but the route {{ __route.name }} has {{ __routed.healthy[__route.name] | default([]) | length }} of its
+              {{ __web.tasks | length }} instances. {{ __routed.errors | default([__routed.msg | default('')]) | join('; ') }} Run aurora.cluster.site, and
+              read the log on the balancer: journalctl -u cluster-balancer-watcher
+          when: not ansible_check_mode and __routed.healthy[__route.name] | default([]) | length < __web.tasks | length
+
+        - name: Show the address of hello_web
+          aurora.cluster.show:
+            lines:
+              - "{{ __cluster }}/{{ __route.job }} answers from {{ __web.tasks | length }} instance{{ 's' if __web.tasks | length > 1 else '' }} at
+                {{ (hostvars | aurora.cluster._describe_routes(groups, __routed.healthy))[__route.name].address }}"
+          when: not ansible_check_mode

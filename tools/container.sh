@@ -13,6 +13,8 @@ read -ra options <<<"${CONTAINER_OPTIONS:-}" # for the engine's `run`, such as -
 
 # On this computer at 127.0.0.1, and in the container: port, machine, the machine's port.
 interfaces=("5050 mesos-master 5050" "8081 aurora-scheduler 8081" "1338 mesos-slave1 1338" "1339 mesos-slave2 1338")
+# The cluster works without this port, so it may be taken.
+balancer="18080 devtools1 80"
 
 stop() {
   echo "container: $1" >&2
@@ -33,10 +35,20 @@ find_engine() {
 
 create() {
   local publish=() port
-  for port in "${interfaces[@]}"; do publish+=(--publish "127.0.0.1:${port%% *}:${port%% *}"); done
+  for port in "${interfaces[@]}" "$@"; do publish+=(--publish "127.0.0.1:${port%% *}:${port%% *}"); done
   "$engine" run --detach --name "$name" --hostname "$name" --privileged --cgroupns host \
     --volume /sys/fs/cgroup:/sys/fs/cgroup --volume "$name:/var/lib/aurora-cluster" --volume "$PWD:/checkout:ro" \
     "${publish[@]}" "${options[@]}" "$image" sleep infinity >/dev/null
+}
+
+# An engine reports only at the start of a container whether its ports are free. The machines are in the volume, and survive a new container.
+start() {
+  local said
+  if said="$({ "$engine" container inspect "$name" >/dev/null 2>&1 || create "$balancer"; } 2>&1 && "$engine" start "$name" 2>&1)"; then return; fi
+  [[ "$said" = *":${balancer%% *}"* ]] || stop "$said"
+  echo "container: port ${balancer%% *} is taken, so the balancer is not published" >&2
+  "$engine" rm --force "$name" >/dev/null
+  create
 }
 
 # The machines' cgroups are in this computer's trees, and survive the container. A cgroup with processes belongs to a cluster outside it.
@@ -74,11 +86,15 @@ inside() {
 case "${1:-}" in
   up)
     find_engine
-    "$engine" container inspect "$name" >/dev/null 2>&1 || create
-    "$engine" start "$name" >/dev/null
-    "$engine" exec --env "AURORA=${AURORA:-}" "$name" /checkout/tools/container.sh inside
+    start
+    published="$("$engine" container inspect --format '{{json .HostConfig.PortBindings}}' "$name")"
+    [[ "$published" = *"${balancer%% *}/tcp"* ]] || balancer=""
+    "$engine" exec --env "AURORA=${AURORA:-}" "$name" /checkout/tools/container.sh inside ${balancer:+"$balancer"}
     ;;
-  inside) inside ;;
+  inside)
+    interfaces+=("${@:2}")
+    inside
+    ;;
   shell)
     find_engine
     "$engine" exec --interactive --tty "$name" /checkout/tools/ssh.sh devtools1

@@ -24,3 +24,8 @@ aurora_cluster:
         worker2: {ansible_host: 192.0.2.22}
     devtools:
       hosts: {control1: }
+    # Let the names of your routes point at these machines.
+    cluster_balancer:
+      hosts:
+        control2:
+        control3:

@@ -47,6 +47,7 @@ def test_a_cluster_starts_answers_at_localhost_survives_a_stop_and_goes(cluster)
     for _start in range(2):
         assert json.loads(get(5050, "/version"))["version"] == "1.11.0"
         assert "www-data" in get(8081, "/scheduler")
+        assert "Hello Web from " in get(18080, "/")
         assert all("Thermos" in get(port, "/") for port in (1338, 1339))
         subprocess.run([ENGINE, "stop", "--time=20", "aurora-cluster"], check=True, capture_output=True)
         container("up")

@@ -15,6 +15,8 @@ echo "$*" >>"$(dirname "$0")/asked"
 case "$*" in
   *.Host.*) [ -z "${DOCKER:-}" ] && echo "${ROOTLESS:-false}" ;;
   *.SecurityOptions*) echo "[$DOCKER]" ;;
+  *PortBindings*) grep '^run ' "$(dirname "$0")/asked" | tail -n 1 | sed -E 's|:([0-9]+) |:\\1/tcp |g' ;;
+  run*:"${TAKEN:-0}":*) echo "listen tcp4 127.0.0.1:$TAKEN: bind: address already in use" >&2 && exit 125 ;;
   "container inspect"* | "volume inspect"*) [ -n "$THERE" ] ;;
 esac
 """
@@ -45,11 +47,21 @@ def test_a_container_is_made_once_with_its_pages_at_localhost_alone(run):
     status, said, asked = run("up", AURORA="0.25.0", CONTAINER_OPTIONS="--env a=b")
     assert status == 0, said
     [made] = [line for line in asked if line.startswith("run ")]
-    assert made.count("--publish 127.0.0.1:") == made.count("--publish") == 4
+    assert made.count("--publish 127.0.0.1:") == made.count("--publish") == 5
     assert "--privileged" in made
     assert "--env a=b docker.io/library/debian:12 sleep infinity" in made
-    assert asked[-1] == "exec --env AURORA=0.25.0 aurora-cluster /checkout/tools/container.sh inside"
+    assert asked[-1] == "exec --env AURORA=0.25.0 aurora-cluster /checkout/tools/container.sh inside 18080 devtools1 80"
     assert not [line for line in run("up", THERE="yes")[2] if line.startswith("run ")]
+
+
+def test_only_the_balancers_port_may_be_taken(run):
+    status, said, asked = run("up", TAKEN="18080")
+    assert (status, said) == (0, "container: port 18080 is taken, so the balancer is not published\n")
+    assert [line.count("--publish") for line in asked if line.startswith("run ")] == [5, 4]
+    assert asked[-1].endswith("container.sh inside")
+    status, said, asked = run("up", TAKEN="5050")
+    assert (status, "127.0.0.1:5050: bind" in said) == (1, True)
+    assert not [line for line in asked if line.startswith(("rm ", "exec "))]
 
 
 def test_nothing_is_left_and_nothing_is_removed_twice(run):

@@ -61,11 +61,11 @@ def test_a_task_lives_on_while_its_agent_restarts():
     CLUSTER.machine(name).check_output("systemctl restart mesos-agent")
     while time.monotonic() < deadline:
         try:
-            if CLUSTER.get(name, 5051, "/metrics/snapshot")["slave/registered"] == 1:
+            if CLUSTER.get(name, 5051, "/metrics/snapshot").get("slave/registered") == 1:
                 break
         except OSError:
             pass
         time.sleep(1)
-    assert CLUSTER.get(name, 5051, "/metrics/snapshot")["slave/executors_running"] == 1
+    assert CLUSTER.get(name, 5051, "/metrics/snapshot")["slave/executors_running"] == 2  # and hello_web
     [after] = active_tasks()
     assert (after["status"], after["assignedTask"]["taskId"]) == ("RUNNING", before["assignedTask"]["taskId"])

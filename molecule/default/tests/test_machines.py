@@ -15,7 +15,7 @@ from scenario import PLAIN, ROOT
 
 CACHE_LOG = Path("/var/cache/aurora-cluster/apt-log/apt-cacher.log")
 INVENTORY = yaml.safe_load(CLUSTER.inventories[0].read_text())["aurora_cluster"]["children"]
-MACHINES = {name: settings for group in INVENTORY.values() for name, settings in group["hosts"].items()}
+MACHINES = {name: settings for group in INVENTORY.values() for name, settings in group["hosts"].items() if settings}
 
 
 def ssh(*arguments: str, cluster: str = os.environ["CLUSTER"]) -> subprocess.CompletedProcess:

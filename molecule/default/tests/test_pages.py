@@ -82,7 +82,7 @@ def test_the_status_is_told_in_the_terminal_and_on_one_page(page, tmp_path):
     run = CLUSTER.play("playbooks/status.yml", "-e", f"status_page={file}")
     assert run.status == 0, run.said
     assert re.search(r"^example-\S+ is healthy$", run.said, re.MULTILINE), run.said
-    rows = re.findall(r"^(\S+)  +([\d.]+)  +(\S+)  +\S+$", run.said, re.MULTILINE)
+    rows = re.findall(r"^(\S+)  +([\d.]+)  +(\S+)  +\S.*$", run.said, re.MULTILINE)
     assert sorted(rows) == sorted((name, address, "running") for name, address in CLUSTER.addresses.items()), run.said
     interfaces = {
         f"http://{CLUSTER.addresses[name]}:{path}"
@@ -91,11 +91,14 @@ def test_the_status_is_told_in_the_terminal_and_on_one_page(page, tmp_path):
             ("aurora-scheduler", "8081/scheduler"),
             ("mesos-slave1", "1338/"),
             ("mesos-slave2", "1338/"),
+            ("devtools1", "8190/routes"),
         )
     }
-    assert set(re.findall(r"http://\S+", run.said)) == interfaces
+    address = f"http://{CLUSTER.addresses['devtools1']}/"
+    assert set(re.findall(r"http://\S+", run.said)) == {*interfaces, address}
+    assert re.search(rf"^\*  +{address}  +www-data/prod/hello_web  +2: ", run.said, re.MULTILINE), run.said
     assert re.search(r"^mesos_master  +1\.11\.0-4  +mesos-master  +-$", run.said, re.MULTILINE), run.said
-    assert re.search(r"^Tasks  +1 running$", run.said, re.MULTILINE), run.said
+    assert re.search(r"^Tasks  +3 running$", run.said, re.MULTILINE), run.said
 
     document = page(file.as_uri())
     assert "is healthy" in document

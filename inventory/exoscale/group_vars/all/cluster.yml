@@ -7,3 +7,6 @@ aurora_scheduler_cluster_name: example
 # The packages that `make packages` builds, as in ../group_vars of the local inventory.
 aurora_cluster_packages:
   directory: "{{ inventory_dir }}/../../.cache/packages"
+
+# To give jobs an address, add cluster_balancer to the groups of a machine in cloud.yml, and name the routes; docs/services.md.
+# cluster_balancer_routes: {"*": www-data/prod/hello_web}

@@ -11,5 +11,9 @@ aurora_cluster_security: tls
 # Aurora's own scheduler. Without this line you get the embedded one, which is for trials; docs/which-aurora.md.
 aurora_scheduler_release: 0.25.0
 
+# Host names, each to a job with `announce`; docs/services.md.
+cluster_balancer_routes:
+  shop.example.org: www-data/prod/shop
+
 # ZooKeeper keeps all its data in memory. This suits a cluster of some hundred agents.
 zookeeper_java_options: -Xms512m -Xmx512m

@@ -1,0 +1,163 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""No request to hello_web fails during a planned change."""
+
+from __future__ import annotations
+
+import contextlib
+import http.client
+import json
+import re
+import threading
+import time
+import urllib.parse
+from collections import Counter
+
+import pytest
+from conftest import CLUSTER
+from scenario import ROOT
+
+JOB = "example/www-data/prod/hello_web"
+AGENTS = ("mesos-slave1", "mesos-slave2")
+
+
+def connect() -> http.client.HTTPConnection:
+    return http.client.HTTPConnection(CLUSTER.addresses["devtools1"], timeout=60)
+
+
+def ask(connection: http.client.HTTPConnection, method: str = "GET") -> str:
+    """Return the greeting, or why the request failed. Nothing is tried twice."""
+    try:
+        connection.request(method, "/", b"order=1" if method == "POST" else None)
+        answer = connection.getresponse()
+        text = answer.read().decode().strip()
+    except (OSError, http.client.HTTPException) as error:
+        connection.close()
+        return f"failed: {method}: {error!r}"
+    return text if answer.status == 200 and text.startswith("Hello ") else f"failed: {method}: {answer.status} {text}"
+
+
+def wait_for_both_agents() -> None:
+    deadline = time.monotonic() + 300
+    with contextlib.closing(connect()) as connection:
+        while len({text for text in [ask(connection), ask(connection)] if text.startswith("Hello ")}) < 2:
+            assert time.monotonic() < deadline, tasks()
+            time.sleep(0.2)
+
+
+def tasks() -> set[str]:
+    [job] = json.loads(CLUSTER.machine("devtools1").check_output(f"aurora job status --write-json {JOB}"))
+    return {task["assignedTask"]["taskId"] for task in job["active"]}
+
+
+@pytest.fixture
+def _load():
+    """Four clients that never pause: GET and POST, each on one connection and on new connections."""
+    wait_for_both_agents()
+    over = threading.Event()
+    answers = {(method, keeps): Counter() for method in ("GET", "POST") for keeps in (True, False)}
+
+    def send(method: str, keeps: bool) -> None:
+        with contextlib.closing(connect()) as connection:
+            while not over.is_set():
+                answers[method, keeps][ask(connection, method)] += 1
+                if not keeps:
+                    connection.close()
+
+    clients = [threading.Thread(target=send, args=kind) for kind in answers]
+    for client in clients:
+        client.start()
+    yield
+    over.set()
+    for client in clients:
+        client.join()
+    total = sum(answers.values(), Counter())
+    print(f"{total.total()} requests: {dict(total)}")
+    assert {text: count for text, count in total.items() if text.startswith("failed")} == {}
+    assert min(counts.total() for counts in answers.values()) > 100
+    wait_for_both_agents()
+
+
+def play(*arguments: str) -> str:
+    run = CLUSTER.play(*arguments, timeout=1800)
+    assert run.status == 0, run.said
+    return run.words
+
+
+@pytest.mark.usefixtures("_load")
+def test_a_rolling_update_loses_no_request():
+    before, tools = tasks(), CLUSTER.machine("devtools1")
+    text = (ROOT / "playbooks/files/hello_web.aurora").read_text().replace("Hello Web", f"Hello {time.time():.0f}")
+    tools.check_output("printf %%s %s >/tmp/hello_web.aurora", text)
+    tools.check_output(f"aurora update start {JOB} /tmp/hello_web.aurora --wait")
+    assert len(tasks() - before) == 2
+
+
+@pytest.mark.usefixtures("_load")
+def test_a_drain_loses_no_request():
+    before = tasks()
+    try:
+        assert "last healthy instance" not in play("playbooks/drain.yml", "-e", "machines=mesos-slave1")
+        assert len(tasks() & before) == 1
+    finally:
+        play("playbooks/undrain.yml", "-e", "machines=mesos-slave1")
+
+
+@pytest.mark.operation
+def test_the_plan_warns_of_the_last_instance():
+    said = play("playbooks/drain.yml", "--check", "-e", f"machines={','.join(AGENTS)} mesos_slave_drain_overload=true")
+    assert "takes the last healthy instance of the route * (www-data/prod/hello_web)" in said
+
+
+@pytest.mark.operation
+@pytest.mark.usefixtures("_load")
+def test_a_restart_of_every_daemon_loses_no_request():
+    before = tasks()
+    play("playbooks/restart.yml")
+    assert tasks() == before
+
+
+@pytest.mark.operation
+@pytest.mark.usefixtures("_load")
+def test_reboots_of_the_agents_lose_no_request():
+    def boots() -> set[str]:
+        return {CLUSTER.machine(name).check_output("cat /proc/sys/kernel/random/boot_id") for name in AGENTS}
+
+    before = boots()
+    options = f"update_machines_only={','.join(AGENTS)} update_machines_reboot=always"
+    assert "last healthy instance" not in play("playbooks/update_machines.yml", "-e", options)
+    assert not boots() & before
+
+
+@pytest.mark.operation
+def test_a_drill_counts_failed_requests():
+    said = play(
+        "playbooks/drill.yml", "-e", f"aurora_cluster_confirm=example-{CLUSTER.state.name} drill_failures=agent"
+    )
+    assert re.search(r"FAILED REQUESTS .* 0 of 3 0 of 2 0 of [1-9]\d+ systemd", said), said
+
+
+@pytest.mark.operation
+def test_prometheus_sees_routes_and_jobs():
+    def wait_for(query: str, label: str) -> set[str]:
+        path, deadline = f"/api/v1/query?query={urllib.parse.quote(query)}", time.monotonic() + 180
+        while not (found := CLUSTER.get("devtools1", 9090, path)["data"]["result"]):
+            assert time.monotonic() < deadline, query
+            wait_for_both_agents()  # a rate needs requests
+            time.sleep(2)
+        return {series["metric"][label] for series in found}
+
+    tools, job = CLUSTER.machine("devtools1"), "example/www-data/prod/measured"
+    text = (ROOT / "playbooks/files/hello_web.aurora").read_text().replace("hello_web", "measured")
+    text = re.sub(r'"Hello Web[^"]*"', '"master_elected 7"', text).replace("portmap={", "portmap={'metrics': 'http', ")
+    tools.check_output("printf %%s %s >/tmp/measured.aurora", text)
+    tools.check_output(f"aurora job create {job} /tmp/measured.aurora")
+    try:
+        play("playbooks/monitoring.yml")
+        assert wait_for("exported_master_elected == 7", "aurora_job") == {"www-data/prod/measured"}
+        assert wait_for('haproxy_backend_active_servers{route!=""} == 2', "route") == {"*"}
+        dashboard = json.loads(tools.file("/etc/cluster-monitoring/grafana.json").content_string)
+        queries = [target["expr"] for panel in dashboard["panels"] for target in panel["targets"]]
+        assert [wait_for(query, "route") for query in queries if "haproxy" in query] == [{"*"}] * 3
+    finally:
+        tools.check_output(f"aurora job killall {job}")
+        play("playbooks/monitoring_absent.yml")
