@@ -44,7 +44,7 @@
       when: __failure == 'cut-off' and inventory_hostname in __aurora_cluster_drill.hosts
 
     # The unit ends by itself if this run is interrupted.
-    - name: Start to send requests to the routes
+    - name: Start to send requests to the routes # noqa: command-instead-of-module
       ansible.builtin.shell:
         cmd: |
           systemctl stop aurora-cluster-requests.service 2>/dev/null

@@ -5,8 +5,11 @@ import json
 import multiprocessing
 import queue
 import socket
+import subprocess
+import sys
 import threading
 import time
+from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
@@ -105,6 +108,27 @@ def test_operator_and_job_choose_the_place(zk, announce, zookeeper, tmp_path):
     )
     acls, _stat = zk.get_acls("/mine/web/" + zk.get_children("/mine/web")[0])
     assert sorted((acl.id.scheme, acl.perms) for acl in acls) == [("digest", 31), ("world", 1)]
+
+
+def test_monitoring_finds_metrics_ports_without_a_login(zk, announce, zookeeper, tmp_path):
+    """With the ACLs of a secured cluster, beside a private node and a node with garbage."""
+    from kazoo.security import make_digest_acl
+
+    login = {"scheme": "digest", "credential": "task:hush"}
+    anyone = {"scheme": "world", "credential": "anyone", "permissions": {"read": True}}
+    rules = {"auth": [login], "acl": [{**login, "permissions": {"all": True}}, anyone]}
+    (tmp_path / "auth").write_text(json.dumps(rules))
+    zk.create("/seen/a/b/c/member_0", b"\xff", makepath=True)
+    zk.create("/seen/private", acl=[make_digest_acl("aurora", "x", all=True)])
+    for portmap in ({}, {"metrics": "http"}):
+        announce(Register(zookeeper.zk, "/seen", auth_config=f"{tmp_path}/auth"), announce={"portmap": portmap})
+    until("both are announced", lambda: zk.exists("/seen/www/prod/web") and members(zk, "/seen/www/prod/web")[1:])
+    root = Path(__file__).parents[3]
+    places = f"{root}/roles/cluster_monitoring/files:{root}/plugins/module_utils/_look"
+    code = f"import announced, json; print(json.dumps(announced.find_targets('127.0.0.1:{free_port()},{zookeeper.zk}', '/seen')))"
+    assert json.loads(subprocess.check_output([sys.executable, "-Bc", code], env={"PYTHONPATH": places})) == [
+        {"targets": ["agent1:31000"], "labels": {"aurora_job": "www/prod/web", "shard": "3"}}
+    ]
 
 
 def test_file_of_logins_that_cannot_be_read_is_named(announce, tmp_path):

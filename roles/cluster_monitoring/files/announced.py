@@ -7,6 +7,7 @@ Prometheus' own serverset_sd_configs would read every node below the path, and f
 
 from __future__ import annotations
 
+import contextlib
 import json
 import posixpath
 from collections.abc import Iterator
@@ -14,22 +15,16 @@ from collections.abc import Iterator
 import znodes  # plugins/module_utils/_look/znodes.py, which the role puts beside this file
 
 TIMEOUT = 3
-UNREADABLE = (znodes.NO_NODE, znodes.NO_AUTH)
 
 
 def walk(session: znodes.Session, path: str, depth: int) -> Iterator[tuple[str, str]]:
     """Return path and text of the members that are so many levels below a path."""
-    try:
+    with znodes.unless_gone(znodes.NO_AUTH), contextlib.suppress(UnicodeDecodeError):
         if depth:
             for name in session.children(path):
                 yield from walk(session, posixpath.join(path, name), depth - 1)
         elif posixpath.basename(path).startswith("member_"):
             yield path, session.read(path)
-    except znodes.ZooKeeperError as error:
-        if error.code not in UNREADABLE:
-            raise
-    except UnicodeDecodeError:
-        return
 
 
 def read_target(path: str, text: str) -> dict[str, object] | None:
@@ -46,14 +41,8 @@ def find_targets(ensemble: str, path: str) -> list[dict[str, object]]:
     """Ask the first server that answers. Raises OSError if none does."""
     servers, _slash, chroot = ensemble.partition("/")
     root = "/" + "/".join(filter(None, f"{chroot}/{path}".split("/")))
-    errors = []
-    for server in filter(None, servers.split(",")):
-        host, _colon, port = server.strip().partition(":")
-        try:
-            with znodes.Session(host, int(port or 2181), TIMEOUT) as session:
-                return [target for member in walk(session, root, 4) if (target := read_target(*member))]
-        except OSError as error:
-            errors.append(f"{server}: {error}")
-    if errors:
-        raise OSError("; ".join(errors))
-    return []
+    if not servers:
+        return []
+    servers = ",".join(server if ":" in server else f"{server}:2181" for server in servers.split(","))
+    with znodes.connect(servers, timeout=TIMEOUT) as session:
+        return [target for member in walk(session, root, 4) if (target := read_target(*member))]
