@@ -119,6 +119,8 @@ def describe_changes(roles: Mapping[str, Any], files: Collection[str], differs: 
     ]
     found += [f"job role {name}: new directory {path}" for path, name in directories.items()]
     found += [f"job role {name} is removed (its user and data stay)" for name in deployed if name not in roles]
+    # An image cannot mount a missing directory, even if the role has no secrets.
+    found += [f"new: {SECRETS}/{name}" for name in roles if name in deployed and not os.path.isdir(f"{SECRETS}/{name}")]
     words = {"missing": "new", "content": "changed"}
     ours = {path: how for path, how in differs.items() if path.startswith(f"{DIRECTORY}/")}
     found += [f"{words.get(how, f'wrong {how}')}: {_name_file(path)}" for path, how in ours.items()]
