@@ -13,7 +13,7 @@ from conftest import AGENTS, CLUSTER, ONE, OPERATOR, SCHEDULERS, ask, task
 pytestmark = pytest.mark.operation
 
 KEY, SECRETS = "example/mill/prod/wheel", "/etc/aurora-cluster/job-roles/secrets"
-FIRST, SECOND, OTHER = 'first,"of": mia=ü', "second-of-mia", "only-of-max"
+FIRST, SECOND, OTHER = 'oats,"of": mia=ü', "second-of-mia", "only-of-max"
 BYTES = b"grain-4711 {{ 1 }}\x00\xff\r\n"
 JOB = """
 show = Process(name='show', cmdline='id -un; echo kept >/srv/mill/data; exec sleep 86400')
@@ -40,12 +40,13 @@ def play(tmp_path_factory):
         path.write_text(INVENTORY.format(logins=json.dumps(logins)) + mill)
         done = CLUSTER.play(*(arguments or ["site.yml"]), f"--extra-vars=@{path}")
         assert bool(done.status) == bool(status), done.said[-4000:]
-        assert [secret for secret in ("grain-", "first,", SECOND, OTHER) if secret in done.said] == []
+        assert [secret for secret in ("grain-", "oats,", SECOND, OTHER) if secret in done.said] == []
         return done
 
     yield run
     CLUSTER.machine(ONE).run(f"aurora job killall --no-batching {KEY}")
     assert CLUSTER.play("site.yml").status == 0
+    on_agents("userdel --force mill; userdel mint; rm -rf /srv/mill")
 
 
 def on_agents(command: str) -> list[str]:
