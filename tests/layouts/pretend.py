@@ -42,6 +42,8 @@ class Machines:
 
     def __init__(self, machines: dict[str, str], names: dict[str, str]) -> None:
         """machines: address of each by its name. names: further names that the controller knows, with their addresses."""
+        # Otherwise the mounts below would cover this computer's /etc.
+        assert os.readlink("/proc/self/ns/mnt") != os.readlink("/proc/1/ns/mnt"), "call enter() first"
         self.directory = Path(tempfile.mkdtemp(prefix="layouts-", dir="/tmp"))
         subprocess.run(["mount", "-t", "tmpfs", "tmpfs", self.directory], check=True)
         for place in ("cluster", "machines", "home", "etc", "work"):
