@@ -27,6 +27,12 @@ from balancer import HAPROXY, Balancer, free_port, request, until
 DEFAULTS = "defaults\n mode http\n timeout connect 2s\n timeout client 60s\n timeout server 60s\n"
 STATIC = "global\n nbthread 1\n" + DEFAULTS + "frontend static\n bind 127.0.0.1:{}\n http-request return status 200\n"
 MINIMAL = DEFAULTS + "listen web\n bind 127.0.0.1:{}\n server one 127.0.0.1:{}\n"
+# Whether the balancer writes its access log to a file, and further lines of the minimal configuration.
+CASES = {
+    "both with access log": (True, " log stdout local0\n option httplog\n"),
+    "both without access log": (False, ""),
+    "only ours with access log": (True, ""),
+}
 ROUTES = {"shop.example.org": "www/prod/shop", "new.example.org": "www/prod/new"}
 
 
@@ -44,16 +50,15 @@ def measure_rate(port: int, seconds: str) -> float:
     return float(re.findall(r"Requests/sec:\s*(\S+)", output)[0])
 
 
-def compare_rates(balancer: Balancer, backend: int, seconds: str, access_log: bool) -> None:
-    """Both write an access log to a file, or neither does."""
-    port, log = free_port(), " log stdout local0\n option httplog\n" if access_log else ""
-    start_haproxy(balancer, "minimal", MINIMAL.format(port, backend) + log, port)
+def compare_rates(balancer: Balancer, backend: int, seconds: str, case: str) -> None:
+    port, (access_log, lines) = free_port(), CASES[case]
+    start_haproxy(balancer, "minimal", MINIMAL.format(port, backend) + lines, port)
     balancer.configure(ROUTES, access_log=access_log)
     balancer.reload()
     runs = [(measure_rate(balancer.port, seconds), measure_rate(port, seconds)) for _run in range(5)]
     ours, minimal = (statistics.median(rates) for rates in zip(*runs, strict=True))
     print(
-        f"{'with' if access_log else 'without'} access log: {ours:.0f} requests/s, minimal HAProxy {minimal:.0f}:"
+        f"{case}: {ours:.0f} requests/s, minimal HAProxy {minimal:.0f}:"
         f" {ours / minimal:.2f} (goal 0.95, fault below 0.8)"
     )
     balancer.end("minimal")
@@ -106,8 +111,8 @@ def main(seconds: str = "5") -> None:
         balancer.configure(ROUTES)
         balancer.start_haproxy()
         balancer.start_watcher()
-        for access_log in (True, False):
-            compare_rates(balancer, backend, seconds, access_log)
+        for case in CASES:
+            compare_rates(balancer, backend, seconds, case)
         delay = max(measure_delay(balancer, 1 + run / 10) for run in range(5))
         print(f"a new instance gets requests {delay:.2f} s after it answers, at worst of five (goal 1 s)")
         measure_start(balancer)
