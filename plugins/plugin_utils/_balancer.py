@@ -71,8 +71,14 @@ def load_certificate(name: str, source: object, loader: Any) -> tuple[str, datet
     return "".join(map(_certificates.pem, [*chain, key])), chain[0].not_valid_after_utc
 
 
-def balancer_certificates(hostvars: Any, groups: Groups, own_names: list[str], directory: str) -> list[dict[str, str]]:
-    """The filter _balancer_certificates: return name, path and content of each certificate of a balancer, the default certificate first.
+def _read_dates(content: str) -> dict[str, int]:
+    own = _certificates.certificates(content.encode())[0]
+    start, end = (int(date.timestamp()) for date in (own.not_valid_before_utc, own.not_valid_after_utc))
+    return {"expires": end, "lifetime": end - start}
+
+
+def balancer_certificates(hostvars: Any, groups: Groups, own_names: list[str], directory: str) -> list[dict[str, Any]]:
+    """The filter _balancer_certificates: return name, path, content and dates of each certificate of a balancer, the default certificate first.
 
     own_names: the names and addresses of the machine, its inventory name first. directory: the cluster's secrets.
     """
@@ -95,7 +101,15 @@ def balancer_certificates(hostvars: Any, groups: Groups, own_names: list[str], d
             contents.update(dict.fromkeys(issued, certificate + key))
     except (OSError, ValueError) as error:
         raise InvalidValueError(f"host {machine}: {CERTIFICATES}: {error}") from None
-    return [{"name": name, "path": FILE.format(name.replace("*", "_")), "content": contents[name]} for name in sources]
+    return [
+        {
+            "name": name,
+            "path": FILE.format(name.replace("*", "_")),
+            "content": contents[name],
+            **_read_dates(contents[name]),
+        }
+        for name in sources
+    ]
 
 
 def _offered_ports(agent: Mapping[str, Any]) -> list[tuple[int, int]]:

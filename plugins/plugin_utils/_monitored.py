@@ -35,6 +35,11 @@ def targets(groups: Groups, hostvars: Any, machine: str, tls: bool) -> list[dict
     """Return what Prometheus asks, in the form of its file_sd_configs: the exporter for each daemon, and each machine for its own figures."""
     exporter = f"127.0.0.1:{setting(hostvars, groups, 'cluster_monitoring_exporter_port', machine)}"
     pages = list(_pages(groups, hostvars, tls))
+    pages += [
+        ("certificates", host, port, f"http://{host}:{port}/certificate")
+        for component, host, port, _url in pages
+        if component == BALANCER and read(hostvars[host], "cluster_balancer_certificates")
+    ]
     daemons: list[dict[str, object]] = [
         {
             "targets": [exporter],

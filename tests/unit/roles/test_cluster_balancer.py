@@ -209,9 +209,11 @@ def test_https_has_a_certificate_for_each_name_and_http_redirects(balancer):
     for name, known_as in (("*", "other"), ("shop.example.org", "shop.example.org")):
         path = balancer.base / f"{known_as}.pem"
         path.write_text("".join(secrets.certificate(known_as, [known_as])))
-        certificates.append({"name": name, "path": path})
+        certificates.append({"name": name, "path": path, "expires": 1000 + len(known_as), "lifetime": 90})
     context = ssl.create_default_context(cadata=secrets.authority())
     with configured(balancer, certificates=certificates):
+        dates = json.loads(request(balancer.status_port, "/certificate")[1])
+        assert dates == {"certificate_expiry_seconds": 1005, "certificate_lifetime_seconds": 90}
         for host in ("other", "shop.example.org"):
             with contextlib.closing(http.client.HTTPConnection(host)) as connection:
                 plain = socket.create_connection(("127.0.0.1", balancer.https_port), 60)

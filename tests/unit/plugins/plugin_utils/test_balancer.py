@@ -3,6 +3,8 @@
 
 from __future__ import annotations
 
+import time
+
 import pytest
 from ansible.parsing.dataloader import DataLoader
 from ansible_collections.aurora.cluster.plugins.plugin_utils import _balancer, _certificates, _routes
@@ -111,6 +113,7 @@ def test_a_balancer_gets_its_own_certificate_first_and_the_default_file_first(fi
     found = _balancer.balancer_certificates(Hostvars(lb=variables), GROUPS, ["lb", "192.0.2.1"], str(files))
     names = [certificate_names(_certificates.certificates(one["content"].encode())[0]) for one in found]
     assert names == [["lb", "192.0.2.1", "wiki"], ["shop.example.org"]]
+    assert 0 < found[0]["expires"] - time.time() <= found[0]["lifetime"]
 
 
 @pytest.mark.parametrize(

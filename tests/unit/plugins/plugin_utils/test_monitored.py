@@ -39,6 +39,12 @@ def test_targets_follow_the_inventory_s_ports_and_tls():
     assert not [url for url in found if ":1338" in url]
 
 
+def test_a_balancer_with_certificates_is_asked_when_they_expire():
+    hosts, groups = cluster(cluster_balancer=2)
+    hosts["cluster-balancer2"]["cluster_balancer_certificates"] = {"*": "authority"}
+    assert [url for url in urls(hosts, groups) if "certificate" in url] == ["http://cluster-balancer2:8190/certificate"]
+
+
 def test_no_two_targets_share_their_labels():
     hosts, groups = cluster(mesos_slave=500)
     labels = [str(sorted(group["labels"].items())) for group in targets(groups, hosts, "devtools1", False)]
