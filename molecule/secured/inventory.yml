@@ -6,6 +6,12 @@ all:
     aurora_scheduler_tls_port: 8443
     firewall_enabled: true
     firewall_admin_cidrs: ["{{ instances_local_subnet }}.1"] # this computer
+    firewall_team_cidrs: ["{{ instances_local_subnet }}.98"] # the computer in tests/test_team.py
+    aurora_cluster_logins: {ann: 'ann "of" #shop', bob: bob-of-the-bank}
+    aurora_cluster_job_roles:
+      shop: {uid: 2001, logins: [ann], secrets: {database: shop-database-4711}, directories: [/srv/shop]}
+      bank: {uid: 2002, logins: [bob]}
+    cluster_balancer_routes: {shop.example.org: shop/prod/web}
     firewall_public_ports: [31999]
     instances_local_cluster: mol-secured
     instances_local_subnet: "{{ instances_local_cluster | aurora.cluster.local_subnet }}"
@@ -47,5 +53,7 @@ aurora_cluster:
     mesos_master: # who is in these is said by one of the files beside this one
     mesos_slave:
     aurora_scheduler:
+    cluster_balancer:
+      hosts: {One.Example.org: }
     devtools:
       hosts: {One.Example.org: }

@@ -9,7 +9,8 @@ from conftest import AGENTS, CLUSTER
 
 # Announces as an executor would, then tries the same as the user of a task.
 ANNOUNCE = """
-import json, os, pwd
+import json, os, pwd, sys
+sys.path.append("/usr/share/aurora/bin/thermos_executor.pex")  # an agent has kazoo only there
 from kazoo.client import KazooClient
 from kazoo.exceptions import NoAuthError
 from kazoo.security import make_acl, make_digest_acl
@@ -39,7 +40,7 @@ for name, attempt in attempts.items():
         allowed.append(name)
     except (NoAuthError, PermissionError):
         pass
-executor.delete("/aurora/announcing", recursive=True)
+executor.delete("/aurora/announcing/prod", recursive=True)  # executors may only add to /aurora
 print(json.dumps(allowed))
 """
 

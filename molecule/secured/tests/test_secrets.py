@@ -36,7 +36,9 @@ def test_a_run_shows_no_password():
 
 
 def test_a_secured_cluster_is_not_opened_in_passing():
-    run = CLUSTER.play("site.yml", variables={"aurora_cluster_security": "none", "aurora_scheduler_tls_port": 0})
+    no_teams = {"firewall_team_cidrs": [], "aurora_cluster_logins": {}, "aurora_cluster_job_roles": {}}
+    opened = {"aurora_cluster_security": "none", "aurora_scheduler_tls_port": 0, **no_teams}
+    run = CLUSTER.play("site.yml", variables=opened)
     assert run.status != 0
     assert "would change the security configuration" in run.words, run.said
     assert run.changes == {}

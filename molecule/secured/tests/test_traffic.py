@@ -25,7 +25,7 @@ from conftest import (
 )
 
 EVERY_PROTOCOL, SO_RCVBUFFORCE = 3, 33  # Python has no names for these
-# docs/security.md says so: Mesos' library shows ZooKeeper its password as it is, and Aurora's client shows its own on port 8081.
+# docs/security.md says so: Mesos' library shows ZooKeeper its password as it is, and people show theirs on Aurora's port 8081.
 IN_THE_CLEAR = {"zookeeper_mesos", "zookeeper_aurora", "operator"}
 
 
