@@ -174,3 +174,13 @@ def test_a_proxy_is_tried_and_its_password_not_told():
     assert module.silent_proxies([f"http://user:secret@127.0.0.1:{port}/"]) == {
         f"127.0.0.1:{port}": "Connection refused"
     }
+
+
+@pytest.mark.parametrize(
+    ("hostname", "own_names", "found"),
+    [("a" * 64, [], "a" * 64), ("a" * 64, ["A" * 64], ""), ("a" * 64, None, ""), ("localhost", [], "")],
+)
+def test_a_host_name_that_nothing_resolves_is_returned(monkeypatch, hostname, own_names, found):
+    """No resolver is asked for a label of 64 letters."""
+    monkeypatch.setattr(socket, "gethostname", lambda: hostname)
+    assert module.find_unresolved_hostname(own_names) == found

@@ -434,3 +434,12 @@ def test_more_than_the_machine_has(resources, said):
     assert problems == []
     assert len(warnings) == bool(said)
     assert all(said in line for line in warnings)
+
+
+def test_the_upstream_scheduler_needs_the_machines_own_name():
+    machine = {"unresolved_hostname": "two"}
+    embedded = {"aurora_scheduler_install_method": "package", "aurora_scheduler_package_version": "0.22.0+embedded1"}
+    assert said_of(machine, embedded, ["aurora_scheduler"]) == ([], [])
+    [problem], _warnings = said_of(machine, {**embedded, "aurora_scheduler_release": "0.25.0"}, ["aurora_scheduler"])
+    assert "own host name two" in problem
+    assert "hosts_aliases: [two]" in problem
