@@ -13,6 +13,7 @@ import os
 import pwd
 import stat
 from collections.abc import Callable, Collection, Mapping
+from pathlib import Path
 from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._ownership import read_text
@@ -60,12 +61,34 @@ def _find_directory_conflict(path: str, uid: int) -> str:
     return ""
 
 
+def _may_enter(path: str, uid: int, groups: Collection[int]) -> bool:
+    """A directory that is missing is created open. One with an access control list is left to the operator."""
+    try:
+        status = os.stat(path)
+        bit = stat.S_IXUSR if status.st_uid == uid else stat.S_IXGRP if status.st_gid in groups else stat.S_IXOTH
+        return bool(status.st_mode & bit) or "system.posix_acl_access" in os.listxattr(path)
+    except OSError:
+        return True
+
+
+def _find_closed_parent(path: str, uid: int) -> str:
+    user = _find(pwd.getpwuid, uid)
+    groups = os.getgrouplist(user.pw_name, user.pw_gid) if user else [uid]
+    for parent in map(str, (*reversed(Path(path).parents), *reversed(Path(os.path.realpath(path)).parents))):
+        if not _may_enter(parent, uid, groups):
+            return (
+                f"its user cannot enter {parent} to reach {path}. Choose another directory, or run: chmod o+x {parent}"
+            )
+    return ""
+
+
 def find_conflicts(roles: Mapping[str, Any]) -> list[str]:
     """Return an error for each user, group or directory that is in a role's way."""
     found = []
     for name, role in roles.items():
         errors = [_find_user_conflict(name, role["uid"])]
-        errors += [_find_directory_conflict(path, role["uid"]) for path in role["directories"]]
+        for path in role["directories"]:
+            errors.append(_find_directory_conflict(path, role["uid"]) or _find_closed_parent(path, role["uid"]))
         found += [f"aurora_cluster_job_roles.{name}: {error}." for error in errors if error]
     return found
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import json
 import os
+import tempfile
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils import _job_roles as on_agent
@@ -114,12 +115,24 @@ def test_members_cannot_create_jobs_for_other_roles_at_the_upstream_scheduler(ki
     assert not calls & {"*", "createJob", "scheduleCronJob", "replaceCronTemplate"}
 
 
+@pytest.mark.parametrize(("mode", "closed"), [(0o750, True), (0o744, True), (0o711, False)])
+@pytest.mark.parametrize("path", ["parent/new/below", "link/new"])
+def test_a_directory_that_the_role_cannot_reach_is_refused(mode, closed, path):
+    with tempfile.TemporaryDirectory(dir="/tmp") as base:  # other users cannot enter pytest's directories
+        os.makedirs(f"{base}/parent/inner")
+        os.symlink("parent/inner", f"{base}/link")
+        for directory, wanted in ((base, 0o755), (f"{base}/parent/inner", 0o755), (f"{base}/parent", mode)):
+            os.chmod(directory, wanted)
+        found = on_agent.find_conflicts({"shop": {"uid": 61234, "directories": [f"{base}/{path}"]}})
+    assert [text.rpartition("run: ")[2] for text in found] == [f"chmod o+x {base}/parent."] * closed
+
+
 def test_conflicts_with_what_a_machine_has(tmp_path):
     def find(name, uid, *directories):
         return " ".join(on_agent.find_conflicts({name: {"uid": uid, "directories": [*map(str, directories)]}}))
 
     (tmp_path / "link").symlink_to("nowhere")
-    assert find("daemon", 1, tmp_path / "new/below") == ""
+    assert find("daemon", 1, "/usr/no-such-directory/below") == ""
     assert "the user daemon has the id 1, not 61234" in find("daemon", 61234)
     assert "belongs to the user daemon" in find("shop", 1)
     assert "the group tty has the id 5" in find("tty", 61234)
