@@ -9,6 +9,7 @@ from types import SimpleNamespace
 
 import pytest
 from agent import AgentServer, launch
+from aurora.client.commands.logs import Job
 from aurora.common import web
 from conftest import free_port, until
 from test_executor import SCRIPT, text
@@ -148,6 +149,39 @@ def test_a_crashing_task_is_shown_while_its_successor_waits_and_its_sandbox_may_
     (task.sandbox.parent / "checkpoints/task.json").unlink()
     code, out, err = site.logs()
     assert (code, out, f"agent one.invalid has no sandbox of task {task.name}" in err) == (4, "", True)
+
+
+RUNS, FAILS = "ASSIGNED RUNNING", "ASSIGNED RUNNING FAILED"
+KILLED, UNSTARTED = f"{RUNS} KILLING KILLED", "ASSIGNED KILLING KILLED"
+
+
+@pytest.mark.parametrize(
+    ("histories", "previous", "newest"),
+    [
+        ([[KILLED, FAILS, UNSTARTED, RUNS], [RUNS]], {0: 1, 1: None}, {0: 3, 1: 0}),
+        ([[KILLED, FAILS, KILLED, RUNS]], {0: 1}, {0: 3}),
+        ([[FAILS, RUNS + " RUNNING" * 9 + " KILLING KILLED", RUNS]], {0: 1}, {0: 2}),  # the retry ran for long
+        ([[KILLED, "ASSIGNED FAILED", RUNS]], {0: 1}, {0: 2}),
+        ([[FAILS]], {0: 0}, {0: 0}),  # a first version
+        ([[KILLED, FAILS]], {0: 1}, {0: 1}),
+        ([[FAILS, UNSTARTED]], {0: 0}, {0: 0}),
+        ([[RUNS], [FAILS, UNSTARTED], [KILLED, KILLED]], {0: None, 1: 0}, {0: 0}),  # the update added instance 1
+    ],
+)
+def test_the_crash_is_found_after_a_rollback(histories, previous, newest):
+    """Each instance has a list of tasks, and each task a list of states that are 10 s apart."""
+    tasks, clock = [], iter(range(0, 10**7, 10_000))
+    for instance, history in enumerate(histories):
+        for number, states in enumerate(history):
+            assigned = {"taskId": number, "instanceId": instance, "slaveHost": "one", "task": {"isService": True}}
+            events = [{"status": state, "timestamp": time} for state, time in zip(states.split(), clock, strict=False)]
+            tasks.append({"assignedTask": assigned, "status": events[-1]["status"], "taskEvents": events})
+            tasks[-1]["ancestorId"] = number - 1 if number and history[number - 1] == FAILS else None
+    for wanted in (previous, newest):
+        job = Job.__new__(Job)
+        job.options, job.command = SimpleNamespace(previous=wanted is previous), SimpleNamespace(instances=None)
+        job.tasks, job.note = dict(enumerate(tasks)), lambda *_words: None
+        assert {instance: task and task["assignedTask"]["taskId"] for instance, task in job.choose().items()} == wanted
 
 
 def test_the_login_of_the_scheduler_opens_the_observer_by_tls(site):

@@ -20,6 +20,7 @@ from .terminal import Lines, make_safe
 from .updates import GOING, summaries
 
 PAUSE = 1.0  # seconds between two requests for news
+BRIEF = 60_000  # milliseconds: a retry that is killed this early may not have crashed yet
 
 
 def id_of(task: Task) -> str:
@@ -33,6 +34,31 @@ def describe(task: Task) -> str:
 
 def is_placed(task: Task) -> bool:
     return bool(task["assignedTask"].get("slaveHost"))
+
+
+def was_cut_short(task: Task, before: Task) -> bool:
+    """Return whether task retried a crash and was killed early, as in a rollback."""
+    if (task.get("ancestorId"), before["status"]) != (id_of(before), "FAILED") or task["status"] != "KILLED":
+        return False
+    times = {event["status"]: event["timestamp"] for event in reversed(task["taskEvents"])}
+    return times.get("KILLING", last_event(task)["timestamp"]) - times.get("ASSIGNED", created(task)) < BRIEF
+
+
+def has_started(task: Task) -> bool:
+    """A task that is killed on its way to the executor has no output. Other ends without a start have a reason worth showing."""
+    states = {event["status"] for event in task["taskEvents"]}
+    return is_placed(task) and (task["status"] != "KILLED" or bool(states & {"STARTING", "RUNNING"}))
+
+
+def find_previous(tasks: list[Task]) -> Task | None:
+    """Return the task for --previous, among the tasks of one instance."""
+    current = tasks[-1]
+    if current["status"] == "FAILED" and current["assignedTask"]["task"].get("isService"):
+        return current  # it has no successor, because a rollback has removed the instance
+    ended = [task for task in tasks[:-1] if has_started(task)]
+    if len(ended) > 1 and was_cut_short(ended[-1], ended[-2]):
+        return ended[-2]
+    return ended[-1] if ended else None
 
 
 class Reader:
@@ -120,6 +146,10 @@ class Job:
     def choose(self) -> dict[int, Task | None]:
         """Return instance -> the task to begin with, or None if no task of the instance has reached an agent."""
         by_instance = group_by_instance([*self.tasks.values()], removed=bool(self.command.instances))
+        if self.options.previous:  # also the instances that crashed in an update that added them
+            for instance, tasks in group_by_instance([*self.tasks.values()], removed=True).items():
+                if (previous := find_previous(tasks)) and previous["status"] == "FAILED":
+                    by_instance.setdefault(instance, tasks)
         pruned = "The scheduler forgets ended tasks after some time"
         if not by_instance:
             raise Exit(BAD_PARAMETER, f"Found no tasks of {self.options.key}. {pruned}")
@@ -129,10 +159,8 @@ class Job:
         chosen: dict[int, Task | None] = {}
         for instance, tasks in by_instance.items():
             current = tasks[-1]
-            if is_placed(current) and not self.options.previous:
-                chosen[instance] = current
-            else:
-                chosen[instance] = next((t for t in reversed(tasks) if is_placed(t) and t is not current), None)
+            newest = next(filter(has_started, reversed(tasks)), None)
+            chosen[instance] = find_previous(tasks) if self.options.previous else newest
             if shown := chosen[instance]:
                 if shown["status"] in TERMINAL:
                     self.note(instance, f"task {id_of(shown)} is {describe(shown)}")
