@@ -105,7 +105,42 @@ def test_a_rejected_login_names_its_file(aurora, settings, start, tmp_path):
     leader = start()
     leader.reply = lambda *_call: (401, b"", {})
     settings(scheduler_uris=[leader.url])
-    assert ended(aurora, "getJobs")[1].endswith(f"rejected the login ann in {tmp_path}/.aurora/clusters.d/example.json")
+    said = ended(aurora, "getJobs")[1]
+    assert f"rejected the login ann in {tmp_path}/.aurora/clusters.d/example.json. Ask the operator" in said
+
+
+@pytest.mark.parametrize(
+    ("reason", "remedy"),
+    [
+        ("Subject ann is not permitted to JobScopedRpcPermission{rpc=createJob, ", "aurora update start"),
+        ("Subject ann is not permitted to JobScopedRpcPermission{rpc=killTasks, ", "add your login"),
+        ("Subject ann lacks permission thrift.AuroraSchedulerManager:createJob:shop", "add your login"),
+    ],
+)
+def test_a_missing_permission_has_a_remedy(aurora, settings, start, reason, remedy):
+    leader = start()
+    leader.reply = lambda *_call: (200, {"responseCode": "AUTH_FAILED", "details": [{"message": reason}]}, {})
+    settings(scheduler_uris=[leader.url])
+    assert remedy in ended(aurora, "getJobs")[1]
+
+
+@pytest.mark.parametrize("name", ["clusters.d/example_old.json", "clusters.d/a.json", "clusters.json"])
+def test_other_settings_for_the_same_cluster_are_refused(aurora, settings, tmp_path, name):
+    settings()
+    own, second = tmp_path / ".aurora/clusters.d/example.json", tmp_path / ".aurora" / name
+    (tmp_path / "clusters.json").write_text('[{"name": "example"}, {"name": "other"}]')  # the machine's
+    second.write_text(own.read_text())
+    assert clusters.entry_of("example")["login"] == "ann"
+    settings(password="new")
+    said = ended(aurora, "getJobs")[1]
+    assert ("has different settings" in said, str(own) in said, str(second) in said) == (True, True, True)
+    assert clusters.entry_of("other")
+
+
+def test_missing_settings_are_told(aurora, settings, tmp_path):
+    assert ended(aurora, "getJobs")[1].endswith("from your operator to ~/.aurora/clusters.d")
+    (tmp_path / ".aurora/clusters.d/example.json").symlink_to("gone")
+    assert "clusters.d/example.json is not a valid cluster list" in ended(aurora, "getJobs")[1]
 
 
 @pytest.mark.parametrize(

@@ -3,6 +3,7 @@
 
 import http.client
 import json
+import re
 import time
 import urllib.parse
 from typing import Any
@@ -17,6 +18,10 @@ LONGEST_PAUSE = 5  # seconds between two attempts
 # What does no harm when it is done twice. startJobUpdate carries an id by which it knows itself again.
 REPEATABLE = ("get", "list", "maintenanceStatus", "populate", "queryRecovery", "restartShards", "startJobUpdate")
 LOCKED = "The job is locked by an active update: run 'aurora update abort', or wait for the update to finish"
+# The upstream scheduler gives members none of these calls.
+CREATING = re.compile(r"rpc=(createJob|scheduleCronJob|replaceCronTemplate)\b")
+NO_MEMBER = "Ask the operator to add your login to the job's role"
+NO_CREATING = "Members deploy services with 'aurora update start'. Ask the operator to create other jobs"
 
 
 class Unreached(ConnectionRefusedError):
@@ -61,6 +66,8 @@ class Api:
             return response
         more = [LOCKED] if response.get("responseCode") == "JOB_UPDATING_ERROR" else []
         reason = words(response) or f"request failed with {response.get('responseCode')}"
+        if response.get("responseCode") == "AUTH_FAILED" and re.search("JobScoped|AuroraSchedulerManager", reason):
+            more = [NO_CREATING if CREATING.search(reason) else NO_MEMBER]
         raise Exit(refused, "\n".join([f"Scheduler {self.url}: {reason}", *more]))
 
     def request(self, name: str, **arguments: Any) -> dict[str, Any]:
@@ -160,7 +167,7 @@ class Api:
         if status in (401, 403):
             where = urllib.parse.urlsplit(str(self.url)).hostname
             wanted = f"requires authentication: add 'machine {where} login NAME password PASSWORD' to ~/.netrc"
-            refused = f"rejected {describe_login(self.cluster, where)}"
+            refused = f"rejected {describe_login(self.cluster, where)}. Ask the operator for your current login"
             raise Exit(AUTH, f"Scheduler {self.url} {refused if login else wanted}")
         if status == 404:
             raise Exit(

@@ -28,30 +28,37 @@ class Entry(dict[str, Any]):
     def __init__(self, settings: dict[str, Any], file: Path) -> None:
         super().__init__(settings)
         self.file, self.password = file, str(self.pop("password", ""))
+        self.rival: Path | None = None  # another file of the user's that has other settings for this cluster
 
 
 def clusters() -> dict[str, Any]:
-    """name -> entry of clusters.json; the user's own file goes before those in clusters.d, and these before the machine's."""
+    """name -> entry of clusters.json; the user's files go before the machine's."""
     known: dict[str, Entry] = {}
     shared, own = Path(os.environ.get("AURORA_CONFIG_ROOT", "/etc/aurora")), Path.home() / ".aurora"
     # Not the hidden files that macOS adds to archives.
-    for path in (shared / "clusters.json", *sorted(own.glob("clusters.d/[!.]*.json")), own / "clusters.json"):
+    given = sorted(own.glob("clusters.d/[!.]*.json"))
+    for path in (shared / "clusters.json", *given, own / "clusters.json"):
         try:
-            entries = json.loads(read_text(path)) if path.exists() else []
+            entries = json.loads(read_text(path)) if path in given or path.exists() else []
             entries = entries.values() if isinstance(entries, dict) else entries
-            known.update({entry["name"].strip(): Entry(entry, path) for entry in entries if entry.get("name")})
+            found = {entry["name"].strip(): Entry(entry, path) for entry in entries if entry.get("name")}
         except (OSError, ValueError, TypeError, AttributeError) as error:
             raise Exit(BAD_CONFIG, f"{path} is not a valid cluster list: {error}") from None
+        for name, entry in found.items():
+            if (other := known.get(name)) and other.file in given:
+                entry.rival = other.rival if (other, other.password) == (entry, entry.password) else other.file
+        known.update(found)
     return known
 
 
 def entry_of(name: str) -> Entry:
-    if entry := (known := clusters()).get(name):
-        return entry
-    raise Exit(
-        BAD_PARAMETER,
-        f"Unknown cluster {name}; clusters defined in clusters.json: {', '.join(sorted(known)) or 'none'}",
-    )
+    if not (entry := (known := clusters()).get(name)):
+        names = ", ".join(sorted(known)) or "none. Copy the settings from your operator to ~/.aurora/clusters.d"
+        raise Exit(BAD_PARAMETER, f"Unknown cluster {name}; clusters defined in clusters.json: {names}")
+    if entry.rival:
+        text = f"Cluster {name} has different settings in {entry.rival} and {entry.file}"
+        raise Exit(BAD_CONFIG, f"{text}. Remove the entry that you do not want")
+    return entry
 
 
 def find_entry(name: str) -> Entry:
