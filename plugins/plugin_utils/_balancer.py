@@ -29,6 +29,7 @@ CERTIFICATES = "cluster_balancer_certificates"
 AUTHORITY = "authority"
 # The status playbook reports when a certificate in this directory expires.
 FILE = "/etc/aurora-cluster/cluster-balancer-{}.pem"
+WEAK_SIGNATURES = {"1.2.840.113549.1.1.4": "MD5", "1.2.840.113549.1.1.5": "SHA-1", "1.2.840.10045.4.1": "SHA-1"}
 
 
 def normalize_name(written: object) -> str:
@@ -52,6 +53,24 @@ def _load_file(path: object, loader: Any, parse: Any) -> Any:
         raise ValueError(f"{path}: {error}".replace("FILE", path)) from None
 
 
+def _check_strength(chain: list[Any], path: object) -> None:
+    """Debian's OpenSSL refuses such a chain, and HAProxy then does not start. It ignores the signature of a root."""
+    for certificate in chain:
+        key = certificate.public_key()
+        bits, least = getattr(key, "key_size", None), 224 if hasattr(key, "curve") else 2048
+        digest = WEAK_SIGNATURES.get(certificate.signature_algorithm_oid.dotted_string)
+        if bits and bits < least:
+            weakness = f"a key of {bits} bits"
+        elif digest and certificate.issuer != certificate.subject:
+            weakness = f"a signature with {digest}"
+        else:
+            continue
+        raise ValueError(
+            f"{path}: {certificate.subject.rfc4514_string()} has {weakness}, which HAProxy refuses: "
+            f"use certificates with keys of at least {least} bits, signed with SHA-256"
+        )
+
+
 def load_certificate(name: str, source: object, loader: Any) -> tuple[str, datetime.datetime]:
     """Return a user's certificate with its chain and key as one PEM text, and when it expires. Raise ValueError if it does not fit the name."""
     files = {"certificate": source, "key": source} if isinstance(source, str) else source
@@ -63,6 +82,7 @@ def load_certificate(name: str, source: object, loader: Any) -> tuple[str, datet
     chain.sort(key=lambda certificate: certificate.public_key() != key.public_key())
     if chain[0].public_key() != key.public_key():
         raise ValueError(f"the key in {files['key']} does not match the certificate in {files['certificate']}")
+    _check_strength(chain, files["certificate"])
     names = [known.lower() for known in certificate_names(chain[0])]
     if name != ANY_HOST and name not in names and f"*.{name.partition('.')[2]}" not in names:
         raise ValueError(

@@ -8,6 +8,7 @@ import contextlib
 import datetime
 import ipaddress
 import json
+import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
@@ -17,6 +18,12 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader i
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 
 CERTIFICATES = _balancer.CERTIFICATES
+# Lines that HAProxy accepts, but that fail for the instances which the watcher adds later -> the remedy.
+STATIC_LINES = {
+    r"balance\s+static-rr": "use balance roundrobin",
+    r"hash-type\s+map-based": "use hash-type consistent",
+    r"default-server": "remove the line",
+}
 
 
 def _check_certificates(variables: Mapping[str, Any], loader: Any, expired: list[str]) -> Iterator[str]:
@@ -48,6 +55,33 @@ def _check_addresses(variables: Mapping[str, Any]) -> Iterator[str]:
             yield f"cluster_balancer_addresses: {address} is not an IP address: use 0.0.0.0, '::' or an address of the machine"
 
 
+def _check_proxies(variables: Mapping[str, Any]) -> Iterator[str]:
+    for network in read(variables, "cluster_balancer_proxy_cidrs"):
+        try:
+            ipaddress.ip_network(network, strict=False)
+        except ValueError:
+            yield f"cluster_balancer_proxy_cidrs: {network} is not an IP address or a network, such as 10.0.0.0/24"
+
+
+def _check_backend_lines(variables: Mapping[str, Any]) -> Iterator[str]:
+    lines = "\n".join(read(variables, "cluster_balancer_backend_lines"))
+    for form, remedy in STATIC_LINES.items():
+        if found := re.search(rf"^\s*({form})\b", lines, re.MULTILINE):
+            yield f"cluster_balancer_backend_lines: HAProxy does not support {found[1]} for instances that start later: {remedy}"
+
+
+def check_own_addresses(variables: Mapping[str, Any], own: list[str] | None, host: str, warnings: Problems) -> None:
+    """Only warn of an address that the machine lacks, because it may be a floating address."""
+    with contextlib.suppress(InvalidValueError, ValueError):  # the checks of the inventory report it
+        for address in map(ipaddress.ip_address, read(variables, "cluster_balancer_addresses")):
+            if own and not address.is_unspecified and not any(address in ipaddress.ip_network(entry) for entry in own):
+                warnings.add(
+                    f"cluster_balancer_addresses: {address} is not assigned to any interface, so it gets no requests now: "
+                    "correct it, unless it is a floating address",
+                    host,
+                )
+
+
 def _check_announcing(variables: Mapping[str, Any]) -> Iterator[str]:
     where = "aurora_scheduler_options: thermos_executor_flags"
     try:
@@ -69,7 +103,10 @@ def check_balancers(
         with contextlib.suppress(InvalidValueError):  # the check of values reports it
             routes, found = _routes.parse_routes(read(hosts[host], _routes.ROUTES))
             versions.add(json.dumps(routes))
-            for text in (*found, *_check_certificates(hosts[host], loader, expired), *_check_addresses(hosts[host])):
+            found += _check_certificates(hosts[host], loader, expired)
+            for check in (_check_addresses, _check_proxies, _check_backend_lines):
+                found += check(hosts[host])
+            for text in found:
                 problems.add(text, host)
         # An expired certificate must not block the repair of anything else.
         for text in expired:

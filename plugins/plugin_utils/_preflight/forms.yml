@@ -71,7 +71,7 @@
 - variables: [cluster_balancer_stop_wait]
   value: "\\d+"
   is: a number of seconds
-- variables: [cluster_balancer_addresses]
+- variables: [cluster_balancer_addresses, cluster_balancer_proxy_cidrs]
   commas: true
 - variables: [update_machines_until]
   value: "(([01]?[0-9]|2[0-3]):[0-5][0-9])?"

@@ -14,6 +14,7 @@ cluster_balancer_addresses: [0.0.0.0]
 cluster_balancer_port: 80
 cluster_balancer_https_port: 443
 cluster_balancer_status_port: 8190
+cluster_balancer_proxy_cidrs: []
 cluster_balancer_access_log: true
 
 cluster_balancer_connect_timeout: 2

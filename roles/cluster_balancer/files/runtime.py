@@ -79,6 +79,7 @@ class Runtime:
                 self.ask(f"set server {backend}/{name} state maint")
             else:  # HAProxy refuses this until the server's last connection has ended
                 self.ask(f"del server {backend}/{name}")
+        disabled = []
         for name, address in wanted.items():
             server, seen = f"{backend}/{name}", present.get(name)
             if seen is None:
@@ -90,5 +91,9 @@ class Runtime:
             elif seen.address != address:
                 self.ask(f"set server {server} addr {address}")
             if seen is None or not seen.enabled or not seen.weight:
-                self._enable_server(server)
+                disabled.append(server)
+        if disabled:  # HAProxy 2.6 gives an added server no cookie. Without a dynamic-cookie-key, this has no effect.
+            self.ask(f"enable dynamic-cookie backend {backend}")
+        for server in disabled:
+            self._enable_server(server)
         return accepted

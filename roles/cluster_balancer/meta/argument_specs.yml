@@ -87,6 +87,11 @@ argument_specs:
         description: The port for health, metrics and the list of instances, on the machine's cluster address.
         type: int
         default: 8190
+      cluster_balancer_proxy_cidrs:
+        description: The addresses or networks of proxies in front, whose C(X-Forwarded-For) and C(X-Forwarded-Proto) are trusted.
+        type: list
+        elements: str
+        default: []
       cluster_balancer_access_log:
         description: Whether each request is logged in the journal.
         type: bool
@@ -122,7 +127,7 @@ argument_specs:
         elements: str
         default: []
       cluster_balancer_backend_lines:
-        description: Additional lines for the backend of every route.
+        description: Additional lines for the backend of every route, such as C(balance source). C(default-server) is not supported.
         type: list
         elements: str
         default: []

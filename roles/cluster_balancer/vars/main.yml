@@ -88,6 +88,7 @@ __cluster_balancer_values:
   port: "{{ 'cluster_balancer_port' | aurora.cluster._read }}"
   https_port: "{{ 'cluster_balancer_https_port' | aurora.cluster._read }}"
   status_port: "{{ 'cluster_balancer_status_port' | aurora.cluster._read }}"
+  proxy_cidrs: "{{ 'cluster_balancer_proxy_cidrs' | aurora.cluster._read }}"
   redirect: "{{ 'cluster_balancer_redirect' | aurora.cluster._read }}"
   access_log: "{{ 'cluster_balancer_access_log' | aurora.cluster._read }}"
   connect_timeout: "{{ 'cluster_balancer_connect_timeout' | aurora.cluster._read }}"

@@ -40,6 +40,8 @@ class Handler(BaseHTTPRequestHandler):
             if self.server.dies:
                 self.close_connection = True
                 return
+        if self.path.startswith("/slow"):
+            time.sleep(30)
         if self.headers.get("Upgrade"):
             self.wfile.write(b"HTTP/1.1 101 OK\r\nConnection: upgrade\r\nUpgrade: websocket\r\n")
             self.wfile.write(b"Sec-WebSocket-Accept: s3pPLMBiTxaQ9kYGzzhZRbK+xOo=\r\n\r\n")  # RFC 6455's example
@@ -253,6 +255,58 @@ def test_only_safe_requests_are_repeated_when_an_instance_dies(balancer):
                 request(balancer.port, "/post", "POST", b"x")
         assert "/post" in dying.requests
         assert (dying.requests + balancer.instances["rest"].requests).count("/post") == 6
+
+
+@pytest.mark.parametrize(("lines", "times"), [([], 4), (["retry-on conn-failure empty-response"], 1)])
+def test_a_line_keeps_a_slow_request_from_being_repeated(balancer, lines, times):
+    path, seen = f"/slow{times}", balancer.instances["rest"].requests
+    with configured(balancer, server_timeout=1, backend_lines=lines):
+        assert request(balancer.port, path)[0] == 504
+        until("the instance has the requests", lambda: seen.count(path) >= times)
+        assert seen.count(path) == times
+
+
+@pytest.mark.parametrize("line", ["balance source", "balance uri", "balance hdr(host)", "balance leastconn"])
+def test_a_later_instance_gets_requests_with_another_algorithm(balancer, line):
+    with configured(balancer, backend_lines=[line]), announced(balancer, "www/prod/new", Instance("later")):
+        assert ask(balancer, "new.example.org")["name"] == "later"
+
+
+def test_a_cookie_keeps_a_client_on_a_later_instance(balancer):
+    with (
+        configured(balancer, backend_lines=["cookie S insert dynamic", "dynamic-cookie-key k"]),
+        announced(balancer, "www/prod/new", Instance("one")),
+        announced(balancer, "www/prod/new", Instance("two")),
+        contextlib.closing(http.client.HTTPConnection("127.0.0.1", balancer.port)) as connection,
+    ):
+        connection.request("GET", "/", headers={"Host": "new.example.org"})
+        response = connection.getresponse()
+        cookie, name = response.headers["Set-Cookie"].partition(";")[0], json.load(response)["name"]
+        assert {ask(balancer, "new.example.org", Cookie=cookie)["name"] for _turn in range(4)} == {name}
+
+
+def test_only_a_trusted_proxy_tells_the_address_and_scheme_of_a_client(balancer):
+    path = balancer.base / "any.pem"
+    path.write_text("".join(Secrets(str(balancer.base / "secrets")).certificate("any", ["any"])))
+    values = {"certificates": [{"name": "*", "path": path}], "redirect": True, "proxy_cidrs": ["::1", "127.0.0.2/31"]}
+    with configured(balancer, **values):
+        for source, schemes in (("127.0.0.2", ["https", "http", "HTTPS"]), ("127.0.0.1", ["https"])):
+            with contextlib.closing(http.client.HTTPConnection("127.0.0.1", balancer.port, 60, (source, 0))) as kept:
+                for number, scheme in enumerate(schemes):
+                    client = f"192.0.2.{number}"
+                    kept.request("GET", "/", None, {"X-Forwarded-For": f"::2, {client}", "X-Forwarded-Proto": scheme})
+                    response = kept.getresponse()
+                    body = response.read()
+                    if source == "127.0.0.1" or scheme == "http":
+                        assert response.status == 308
+                    else:
+                        headers = dict(json.loads(body)["headers"])
+                        assert (headers["x-forwarded-for"], headers["x-forwarded-proto"]) == (client, "https")
+
+
+def test_an_address_that_the_machine_lacks_does_not_stop_the_balancer(balancer):
+    with configured(balancer, {"*": "www/prod/shop"}, addresses=["127.0.0.1", "192.0.2.7"]):
+        assert ask(balancer, "other")["name"] == "shop"
 
 
 def test_a_changed_route_and_restarts_lose_no_request(balancer):

@@ -3,11 +3,13 @@
 
 from __future__ import annotations
 
+import subprocess
 import time
 
 import pytest
 from ansible.parsing.dataloader import DataLoader
 from ansible_collections.aurora.cluster.plugins.plugin_utils import _balancer, _certificates, _routes
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.balancers import check_own_addresses
 from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import Secrets, certificate_names
 
 GROUPS = {"cluster_balancer": ["lb"], "zookeeper": ["zk"], "aurora_scheduler": ["s"], "mesos_slave": ["a", "b"]}
@@ -71,6 +73,10 @@ def test_a_malformed_route_is_refused(routes, said):
         ({"routes": ["a/b/c"]}, "cluster_balancer_routes"),
         ({"redirect": True}, "HTTPS is off"),
         ({"addresses": "everywhere"}, "is not an IP address"),
+        ({"proxy_cidrs": "10.0.0.0/24, proxy"}, "proxy is not an IP address or a network"),
+        ({"backend_lines": ["default-server maxconn 7"]}, "default-server for instances that start later"),
+        ({"backend_lines": ["retries 1\n balance  static-rr"]}, "use balance roundrobin"),
+        ({"backend_lines": ["hash-type map-based"]}, "use hash-type consistent"),
         ({"port": 8190}, "are set to the same port"),
         ({"server_timeout": "60s"}, "cluster_balancer_server_timeout"),
         ({"certificates": {"shop": "shop.pem"}}, "is not the absolute path"),
@@ -94,6 +100,26 @@ def test_preflight_checks_each_certificate_against_its_name_and_key(checked, fil
     name, key = checked(with_balancer(certificates=certificates)).problems
     assert "is not valid for a.b.example.org (subject alternative names: *.example.org)" in name
     assert "key.example.org: the key in" in key
+
+
+@pytest.mark.parametrize(("options", "said"), [("rsa:1024", "a key of 1024 bits"), ("rsa:2048 -sha1", "with SHA-1")])
+def test_preflight_refuses_a_certificate_that_haproxy_cannot_load(checked, files, options, said):
+    command = f"openssl req -x509 -CA ca.crt -CAkey ca.key -newkey {options} -nodes -subj /CN=old -keyout - -out -"
+    made = subprocess.run(command.split(), cwd=files, check=True, capture_output=True)
+    (files / "old.pem").write_bytes(made.stdout)
+    [problem] = checked(with_balancer(certificates={"*": f"{files}/old.pem"})).problems
+    assert said in problem
+
+
+def test_preflight_warns_of_an_address_that_the_machine_lacks():
+    class Warnings(list):
+        def add(self, text, _host):
+            self.append(text)
+
+    warnings, variables = Warnings(), {"cluster_balancer_addresses": ["::", "127.0.0.2", "192.0.2.1", "192.0.2.7"]}
+    check_own_addresses(variables, ["127.0.0.0/8", "192.0.2.1", "::1"], "lb", warnings)
+    [warning] = warnings
+    assert "192.0.2.7 is not assigned" in warning
 
 
 def test_preflight_refuses_executors_that_announce_nothing(checked):
