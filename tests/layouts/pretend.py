@@ -16,6 +16,7 @@ from run_ansible import run_ansible
 ROOT = Path(__file__).parents[2]
 HERE = Path(__file__).parent
 CLONE_NEWNS, CLONE_NEWNET = 0x20000, 0x40000000
+COMPUTERS_MOUNTS = os.readlink("/proc/self/ns/mnt")
 
 
 def enter() -> None:
@@ -43,7 +44,7 @@ class Machines:
     def __init__(self, machines: dict[str, str], names: dict[str, str]) -> None:
         """machines: address of each by its name. names: further names that the controller knows, with their addresses."""
         # Otherwise the mounts below would cover this computer's /etc.
-        assert os.readlink("/proc/self/ns/mnt") != os.readlink("/proc/1/ns/mnt"), "call enter() first"
+        assert os.readlink("/proc/self/ns/mnt") != COMPUTERS_MOUNTS, "call enter() first"
         self.directory = Path(tempfile.mkdtemp(prefix="layouts-", dir="/tmp"))
         subprocess.run(["mount", "-t", "tmpfs", "tmpfs", self.directory], check=True)
         for place in ("cluster", "machines", "home", "etc", "work"):
