@@ -63,12 +63,16 @@ def start(
     if to in ("console", "none"):
         output = subprocess.DEVNULL if to == "none" else None
         return children.start(words, ended, stdout=output, stderr=output, **how).pid
-    child = children.start(words, ended, stdout=subprocess.PIPE, stderr=subprocess.PIPE, **how)
-    for stream, target in (("stdout", sys.stdout), ("stderr", sys.stderr)):
-        file = File(sandbox, sandbox.path / directory / stream, logger)
-        console = target.fileno() if to == "both" else None
-        threading.Thread(target=copy, args=[getattr(child, stream), file, console], daemon=True).start()
-    return child.pid
+    with contextlib.ExitStack() as ours:
+        pipes = {}
+        for stream, target in (("stdout", sys.stdout), ("stderr", sys.stderr)):
+            source, pipes[stream] = os.pipe()
+            ours.callback(os.close, pipes[stream])
+            file = File(sandbox, sandbox.path / directory / stream, logger)
+            console = target.fileno() if to == "both" else None
+            threading.Thread(target=copy, args=[os.fdopen(source, "rb"), file, console], daemon=True).start()
+            os.fchown(pipes[stream], sandbox.user.pw_uid, -1)  # only its owner can open a pipe as /dev/stdout
+        return children.start(words, ended, **pipes, **how).pid
 
 
 class File:

@@ -1,0 +1,3 @@
+---
+bugfixes:
+  - aurora-executor - a process whose ``Logger`` rotates, or has the destination ``both``, can open ``/dev/stdout`` and ``/dev/stderr``.
