@@ -102,6 +102,7 @@ def test_instances_and_processes_are_marked_and_a_silent_agent_is_named(site):
     code, out, err = site.logs()
     assert (code, out) == (7, f"[1 web] a\n[1 web] {safe}\n[1 side] s\n")
     assert "Instance 0: The observer of agent one.invalid (http://127.0.0.1:" in err
+    assert "Check that this computer can resolve this name and reach this port" in err
     site.observe()
     assert site.logs("--process=web", "--tail=1")[:2] == (0, f"[0] {safe}\n[1] {safe}\n")
     assert site.logs("--process=web", "--stderr", key=f"{KEY}/1")[:2] == (0, "oops\n")

@@ -38,7 +38,8 @@ class Observer:
             with self.connection.getresponse() as answer:
                 return answer, answer.read(LARGEST)
         except (OSError, http.client.HTTPException) as error:
-            raise self.fail(NETWORK, f"is not responding: {error}") from None
+            remedy = "Check that this computer can resolve this name and reach this port"
+            raise self.fail(NETWORK, f"is not responding: {error}. {remedy}") from None
         finally:
             self.connection.close()
 
