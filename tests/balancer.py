@@ -17,7 +17,7 @@ from pathlib import Path
 
 import jinja2
 import yaml
-from ansible_collections.aurora.cluster.plugins.plugin_utils._routes import parse_routes
+from ansible_collections.aurora.cluster.plugins.plugin_utils._routes import describe_backends, parse_routes
 
 # Debian's kazoo, which the watcher uses too.
 sys.path.append("/usr/lib/python3/dist-packages")
@@ -106,7 +106,7 @@ class Balancer:
             (self.base / "settings" / name).write_text(text)
         settings = {"ensemble": f"127.0.0.1:{self.zk_port}", "path": "/services", "login": "", "program": HAPROXY}
         settings |= {"ports": [[10000, 65535]], "reserved_ports": [self.status_port], "stop_wait": 0}
-        settings["backends"] = {route["backend"]: f"{route['job']}:{route['port']}" for route in routes}
+        settings |= describe_backends(routes)
         (self.base / "settings/watcher.json").write_text(json.dumps(settings | dict(watched)))
 
     def start_haproxy(self):

@@ -40,6 +40,11 @@ options:
     description: Whether to warn instead of failing.
     type: bool
     default: false
+  before:
+    description:
+      - RV(healthy) from before a change of the one balancer in O(members).
+      - The module then warns of each route that has lost all its healthy instances, or whose instances all fail their check.
+    type: dict
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes
 attributes:
@@ -82,6 +87,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._agents.capacity im
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 
 PAUSE = 1
+CHECKING = 6  # seconds in which a balancer has checked each instance
 TAKING_OVER = 120  # seconds in which another master or scheduler has to lead
 ERRORS = (maintenance.Refused, _leader.Absent, _leader.Declined, OSError, ValueError, http.client.HTTPException)
 
@@ -133,6 +139,39 @@ def prepare_drain(module: AnsibleModule) -> None:
             module.warn(f"{words} Its requests fail unless an instance answers on another agent.")
 
 
+def describe_outages(params: dict[str, Any]) -> list[str]:
+    [member] = params["members"]["cluster_balancer"]
+    servers, failed = routes.ask_balancers([member])[0], routes.ask_failed_checks(member)
+    found = []
+    for route in params["routes"]:
+        if servers.get(route["backend"], True):
+            continue
+        start = f"{member['host']}: requests for the route {route['name']} get status 503."
+        if results := failed.get(route["backend"]):
+            check = f"GET {route['health']} with Host: {route['health_host']}" if route["health"] else "a connection"
+            found.append(
+                f"{start} Every instance of {route['job']} fails the check, which is {check} ({', '.join(sorted(results))}). "
+                "Correct the job, or the route in cluster_balancer_routes."
+            )
+        elif params["before"].get(route["name"]):
+            found.append(
+                f"{start} The route had instances before this change, but no instance of {route['job']} announces "
+                f"the {route['port'] or 'primary'} port. Start the job, or correct the route in cluster_balancer_routes."
+            )
+    return found
+
+
+def warn_of_outages(module: AnsibleModule) -> None:
+    end = time.monotonic() + CHECKING
+    try:
+        while (outages := describe_outages(module.params)) and time.monotonic() < end:
+            time.sleep(PAUSE)
+    except (OSError, ValueError, KeyError, http.client.HTTPException) as error:
+        outages = [f"Cannot tell whether the routes have healthy instances: {error}"]
+    for outage in outages:
+        module.warn(outage)
+
+
 @reported
 def main() -> None:
     module = AnsibleModule(
@@ -143,12 +182,15 @@ def main() -> None:
             "together": {"type": "bool", "default": True},
             "timeout": {"type": "int", "default": 0},
             "overload": {"type": "bool", "default": False},
+            "before": {"type": "dict"},
         },
         supports_check_mode=True,
     )
     params = module.params
     if params["agents"] and {"mesos_master", "aurora_scheduler"} <= {*params["members"]}:
         prepare_drain(module)
+    if params["before"] is not None:
+        warn_of_outages(module)
     servers, errors = routes.ask_balancers(params["members"]["cluster_balancer"])
     healthy = {
         route["name"]: sorted(servers[route["backend"]]) for route in params["routes"] if route["backend"] in servers

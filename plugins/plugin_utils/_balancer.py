@@ -21,6 +21,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._routes import (
     Groups,
     announcing,
     cluster_routes,
+    describe_backends,
     normalize_host,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import Secrets, certificate_names
@@ -161,5 +162,5 @@ def watcher_settings(hostvars: Any, groups: Groups) -> dict[str, Any]:
         **announcing(hostvars, groups),
         "ports": [list(part) for part in ranges],
         "reserved_ports": sorted(port for port in daemons if any(low <= port <= high for low, high in ranges)),
-        "backends": {route["backend"]: f"{route['job']}:{route['port']}" for route in cluster_routes(hostvars, groups)},
+        **describe_backends(cluster_routes(hostvars, groups)),
     }

@@ -62,6 +62,7 @@ def _parse_route(written: object, target: object) -> Route:
         "job": job.strip(),
         "port": str(given.get("port", "")),
         "health": str(given.get("health", "")),
+        "health_host": "localhost" if host == ANY_HOST else host,
         "backend": "route:" + (host + path).replace("/", ":").replace(ANY_HOST, "_"),
     }
 
@@ -82,13 +83,21 @@ def parse_routes(given: Mapping[Any, Any]) -> tuple[list[Route], list[str]]:
 
 
 def cluster_routes(hostvars: Any, groups: Groups) -> list[Route]:
-    """The filter _routes: return name, host, path, job, port, health and backend of each route. All balancers have the same routes."""
+    """The filter _routes: return name, host, path, job, port, health, health_host and backend of each route. All balancers have the same routes."""
     if not groups.get(GROUP):
         return []
     routes, problems = parse_routes(read(hostvars[groups[GROUP][0]], ROUTES))
     if problems:
         raise InvalidValueError("; ".join(problems))
     return routes
+
+
+def describe_backends(routes: list[Route]) -> dict[str, dict[str, Any]]:
+    """Return what the watcher knows of the routes: each backend's job and port, and the host name and path of its health check."""
+    return {
+        "backends": {route["backend"]: f"{route['job']}:{route['port']}" for route in routes},
+        "checks": {route["backend"]: [route["health_host"], route["health"]] for route in routes if route["health"]},
+    }
 
 
 def read_executor_flags(options: object) -> dict[str, str] | None:

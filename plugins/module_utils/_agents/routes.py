@@ -28,6 +28,16 @@ def read_servers(table: str) -> dict[str, set[str]]:
     return found
 
 
+def ask_failed_checks(member: Mapping[str, Any]) -> dict[str, set[str]]:
+    """Return backend -> HAProxy's words for the failed checks of its servers."""
+    _status, body = fetch(member["host"], member["ports"][0], "/routes;csv", TIMEOUT, known={})
+    found: dict[str, set[str]] = {}
+    for row in csv.DictReader(body.decode().removeprefix("# ").splitlines()):
+        if row["svname"] not in ("FRONTEND", "BACKEND") and row["status"].startswith("DOWN"):
+            found.setdefault(row["pxname"], set()).add(f"{row['check_desc']} {row['check_code']}".strip())
+    return found
+
+
 def ask_balancers(members: Iterable[Mapping[str, Any]]) -> tuple[dict[str, set[str]], list[str]]:
     """Return backend -> the servers that are healthy on every balancer that answers, and the errors of the other balancers."""
     found: dict[str, set[str]] = {}

@@ -13,6 +13,7 @@ from __future__ import annotations
 
 import contextlib
 import hashlib
+import http.client
 import json
 import logging
 import os
@@ -22,15 +23,17 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable
+from concurrent.futures import Future, ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
 from announced import Announced, Instances
-from runtime import CHECKS, Runtime
+from runtime import CHECKS, Runtime, Server
 
 TICK = 1  # seconds between comparisons while nothing changes
 RELOAD = 60  # seconds for a new worker to start
 FINISH = 15  # seconds for the last requests when HAProxy stops
+PROBE = 3  # seconds for all health checks before HAProxy starts
 
 log = logging.getLogger("watcher")
 
@@ -55,6 +58,18 @@ def wait_until(condition: Callable[[], object], seconds: float) -> bool:
 
 def digest(text: str) -> str:
     return hashlib.sha256(text.encode()).hexdigest()
+
+
+def fails_check(address: str, port: int, host: str, path: str, deadline: float) -> bool:
+    """Return whether an instance answers its health check with an error. HAProxy judges a slow or dead instance."""
+    if (left := deadline - time.monotonic()) <= 0:
+        return False
+    try:
+        with contextlib.closing(http.client.HTTPConnection(address, port, timeout=left)) as connection:
+            connection.request("GET", path, headers={"Host": host})
+            return connection.getresponse().status >= 400
+    except (OSError, http.client.HTTPException):
+        return False
 
 
 class Balancer:
@@ -82,6 +97,32 @@ class Balancer:
             return []
         return [(login["scheme"], login["credential"]) for login in json.loads(path.read_bytes()).get("auth", [])]
 
+    def find_unhealthy(self, settings: dict[str, Any], known: Instances) -> set[tuple[str, str]]:
+        """Return backend and name of each unhealthy instance. Ask an instance if the running HAProxy has not made the same check."""
+        running: dict[str, dict[str, Server]] = {}
+        checks_before = {}
+        with contextlib.suppress(OSError, ValueError), self.connect() as runtime:
+            running = runtime.list_servers()
+            checks_before = json.loads((self.state / "watcher.json").read_bytes()).get("checks", {})
+        down, deadline = set(), time.monotonic() + PROBE
+        probes: dict[str, dict[str, Future[bool]]] = {}
+        with ThreadPoolExecutor(32) as pool:
+            for backend, source in settings["backends"].items():
+                check, servers = settings["checks"].get(backend), running.get(backend, {})
+                judged = servers if check == checks_before.get(backend) else {}
+                down |= {(backend, name) for name, server in judged.items() if not server.healthy}
+                probes[backend] = {
+                    name: pool.submit(fails_check, address, int(name.rpartition(":")[2]), check[0], check[1], deadline)
+                    for name, address in known.get(source, {}).items()
+                    if check and name not in judged
+                }
+        for backend, results in probes.items():
+            failed = {name for name, result in results.items() if result.result()}
+            # If all fail, the user's lines may have HAProxy expect another answer.
+            if failed != known.get(settings["backends"][backend], {}).keys():
+                down |= {(backend, name) for name in failed}
+        return down
+
     def prepare(self) -> None:
         text = (self.settings / "watcher.json").read_text(encoding="utf-8")
         settings, (known, _doubts) = json.loads(text), self.load_instances()
@@ -91,10 +132,7 @@ class Balancer:
             announced.close()
             known = {**announced.known, **known}
         # HAProxy takes each server in its configuration for healthy. The watcher adds the others again.
-        down = set()
-        with contextlib.suppress(OSError), self.connect() as runtime:
-            for backend, servers in runtime.list_servers().items():
-                down |= {(backend, name) for name, server in servers.items() if not server.healthy}
+        down = self.find_unhealthy(settings, known)
 
         def list_servers(match: re.Match[str]) -> str:
             servers = known.get(settings["backends"][match[1]], {})

@@ -13,8 +13,11 @@ import subprocess
 import threading
 import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from types import SimpleNamespace
 
 import pytest
+from ansible_collections.aurora.cluster.plugins.modules import route_info
+from ansible_collections.aurora.cluster.plugins.plugin_utils._routes import parse_routes
 from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import Secrets
 from balancer import Balancer, request, until
 
@@ -42,6 +45,11 @@ class Handler(BaseHTTPRequestHandler):
                 return
         if self.path.startswith("/slow"):
             time.sleep(30)
+        if self.path == "/idle":  # as if the connection's idle time ended just now
+            self.close_connection = hasattr(self, "used")
+            self.used = True
+            if self.close_connection:
+                return
         if self.headers.get("Upgrade"):
             self.wfile.write(b"HTTP/1.1 101 OK\r\nConnection: upgrade\r\nUpgrade: websocket\r\n")
             self.wfile.write(b"Sec-WebSocket-Accept: s3pPLMBiTxaQ9kYGzzhZRbK+xOo=\r\n\r\n")  # RFC 6455's example
@@ -242,6 +250,61 @@ def test_an_instance_gets_requests_only_when_it_is_healthy(balancer):
         assert not new.requests
         new.status = 200
         until("it gets requests", lambda: "new" in names)
+
+
+@pytest.mark.parametrize("before", [{}, {"zz.example.org": "www/prod/new"}, {"zz.example.org": "www/prod/shop"}])
+def test_a_new_or_changed_route_sends_nothing_to_an_unhealthy_instance(balancer, before):
+    well, sick = Instance("well"), Instance("sick", 500)
+    with (
+        configured(balancer, ROUTES | before),
+        announced(balancer, "www/prod/new", well),
+        announced(balancer, "www/prod/new", sick, "UP" if "www/prod/new" in before.values() else "DOWN"),
+    ):
+        until("it is saved", lambda: sick.label in (balancer.base / "state/instances.json").read_text())
+        balancer.configure(ROUTES | {"zz.example.org": ROUTES["new.example.org"]})
+        balancer.reload()
+        assert sick.label not in (balancer.base / "state/haproxy.cfg").read_text()
+        assert {ask(balancer, "zz.example.org")["name"] for _turn in range(4)} == {"well"}
+
+
+def test_a_change_that_takes_a_route_down_is_reported(balancer, monkeypatch):
+    monkeypatch.setattr(route_info, "CHECKING", 0)
+    changed = ROUTES | {"shop.example.org": {"job": "www/prod/shop", "port": "htpp"}, "*": ROUTES["new.example.org"]}
+    params = {
+        "routes": parse_routes(changed)[0],
+        "members": {"cluster_balancer": [{"host": "127.0.0.1", "ports": [balancer.status_port]}]},
+        "before": {"shop.example.org": ["a:1"], "shop.example.org/api": ["a:2"], "empty.example.org": []},
+    }
+    with configured(balancer, changed), announced(balancer, "www/prod/new", Instance("strict", 400), "DOWN"):
+        until("both are checked", lambda: str(route_info.describe_outages(params)).count("wrong status 400") == 2)
+        told = []
+        route_info.warn_of_outages(SimpleNamespace(params=params, warn=told.append))
+    anything, _named, shop = told
+    assert "GET /health with Host: localhost" in anything
+    assert "no instance of www/prod/shop announces the htpp port" in shop
+
+
+def test_an_upgrade_to_http2_does_not_reach_the_task(balancer):
+    headers = {"Connection": "Upgrade, HTTP2-Settings", "Upgrade": "h2c", "HTTP2-Settings": "AAMAAABk"}
+    assert "upgrade" not in dict(ask(balancer, "other", **headers)["headers"])
+
+
+@pytest.mark.parametrize(
+    ("method", "lines", "lost"), [("GET", [], False), ("POST", [], True), ("POST", ["option http-server-close"], False)]
+)
+def test_a_line_keeps_requests_off_idle_connections(balancer, method, lines, lost):
+    statuses = []
+    with (
+        configured(balancer, backend_lines=lines),
+        contextlib.closing(http.client.HTTPConnection("127.0.0.1", balancer.port, timeout=60)) as connection,
+        contextlib.suppress(ConnectionError),
+    ):
+        for _turn in range(2):
+            connection.request(method, "/idle")
+            response = connection.getresponse()
+            response.read()
+            statuses.append(response.status)
+    assert (statuses != [200, 200]) == lost
 
 
 def test_only_safe_requests_are_repeated_when_an_instance_dies(balancer):
