@@ -64,7 +64,7 @@ def test_a_script_that_ignores_java_home_gets_the_correction(tmp_path):
         (tmp_path / name / "java").chmod(0o755)
     environment = {"PATH": f"{tmp_path}/starter:{tmp_path}/real", "CLASSPATH": str(jar), "TMPDIR": str(tmp_path)}
     said = subprocess.check_output(["/bin/sh", "-c", "exec java Main"], env=environment, text=True, timeout=120)
-    assert Path(said.split(":")[0], NAMES["CLASS"]).read_bytes() == NAMES["CORRECTED"]
+    assert Path(said.partition(":")[0], NAMES["CLASS"]).read_bytes() == NAMES["CORRECTED"]
 
 
 @pytest.mark.ansible

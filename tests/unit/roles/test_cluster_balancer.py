@@ -97,8 +97,8 @@ def balancer(tmp_path_factory):
 
 
 @contextlib.contextmanager
-def configured(balancer, routes=ROUTES, **values):
-    balancer.configure(routes, **values)
+def configured(balancer, routes=None, **values):
+    balancer.configure(ROUTES if routes is None else routes, **values)
     balancer.reload()
     try:
         yield
