@@ -164,10 +164,10 @@ def test_deaf_daemon_ends_before_the_agent_loses_patience(agent, execute, monkey
     monkeypatch.setenv("MESOS_EXECUTOR_SHUTDOWN_GRACE_PERIOD", "2secs")
     mark = f"sleep 300.{uuid.uuid4().int % 10**9}"
     deaf = DAEMON.format(f'sh -c "trap : TERM; while :; do {mark}; done"')
-    program = execute({"name": "daemonize", "cmdline": f"{deaf}; sleep 60"}, task={"finalization_wait": 60})
+    program = execute({"name": "daemonize", "cmdline": f"{deaf}; sleep 600"}, task={"finalization_wait": 600})
     until("the daemon runs", lambda: named(mark))
     agent.send({"type": "SHUTDOWN"})
-    assert program.wait(5) == 0
+    assert program.wait(50) == 0  # far less than finalization_wait
     assert named(mark) == []
 
 

@@ -159,12 +159,18 @@ def test_one_that_cannot_run_says_why(wish, command, told):
 
 
 def test_several_end_at_once(wish, tmp_path):
-    slow = ["sh", "-c", "trap 'sleep 1; exit' TERM; while :; do sleep 0.1; done"]
+    """Each process ends only after all eight were asked to."""
+    marks = tmp_path / "marks"
+    marks.mkdir()
+    end = "touch asked.$$; until [ $(ls asked.* | wc -l) = 8 ]; do sleep 0.2; done; touch ended.$$; exit"
+    slow = ["sh", "-c", f"cd {marks}; trap '{end}' TERM; touch ready.$$; while :; do sleep 0.2; done"]
     wishes = [
         {"name": f"{wish['name'][:70]}-{number}", "directory": str(tmp_path / str(number)), "command": slow}
         for number in range(8)
     ]
     assert len(run(wishes)["started"]) == 8
-    started = time.monotonic()
+    deadline = time.monotonic() + 120
+    while len(list(marks.glob("ready.*"))) < 8 and time.monotonic() < deadline:
+        time.sleep(0.1)
     assert len(run(wishes, state="stopped")["stopped"]) == 8
-    assert time.monotonic() - started < 8  # each takes a second and more
+    assert len(list(marks.glob("ended.*"))) == 8
