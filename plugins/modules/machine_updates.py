@@ -137,7 +137,7 @@ obstacles:
   elements: str
   version_added: 1.0.0
 cautions:
-  description: A sentence for each thing to know before the upgrade to O(release).
+  description: A sentence for each thing to know before the updates, or before the upgrade to O(release).
   returned: when O(state=listed)
   type: list
   elements: str
@@ -223,7 +223,7 @@ def listed(module: AnsibleModule, upgrade: Upgrade, codename: str) -> dict:
         "codename": release.read_codename(),
         "releases_ahead": ahead,
         "obstacles": release.find_obstacles(codename, ahead),
-        "cautions": release.list_cautions(upgrade.apt, codename),
+        "cautions": [*upgrade.list_cautions(said), *release.list_cautions(upgrade.apt, codename)],
         "begun": read_note(),
         "computer": computer(),
     }

@@ -57,7 +57,7 @@ class AptRoot:
         monkeypatch.setenv("APT_CONFIG", str(root / "apt.conf"))
         monkeypatch.setenv("DPKG_ROOT", str(root))
         monkeypatch.setenv("DPKG_ADMINDIR", str(root / "var/lib/dpkg"))
-        monkeypatch.setenv("DPKG_FORCE", "script-chrootless,not-root,unsafe-io,bad-path")
+        monkeypatch.setenv("DPKG_FORCE", "downgrade,script-chrootless,not-root,unsafe-io,bad-path")
         monkeypatch.setattr(calls, "POLICY", str(root / "usr/sbin/policy-rc.d"))
         monkeypatch.setattr(calls, "FRONTEND_LOCK", str(root / "var/lib/dpkg/lock-frontend"))
         monkeypatch.setattr(calls, "PAUSE", 0.05)

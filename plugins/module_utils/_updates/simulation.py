@@ -12,6 +12,7 @@ INSTALLS = re.compile(
     r"^Inst (?P<name>\S+) (?:\[(?P<old>[^\]]+)\] )?\((?P<new>\S+) ?(?P<origins>.*?) ?\[[^\]]*\]\)", re.MULTILINE
 )
 HELD = re.compile(r"^The following packages have been kept back:\n((?: +.*\n)+)", re.MULTILINE)
+DOWNGRADED = re.compile(r"^The following packages will be DOWNGRADED:\n((?: +.*\n)+)", re.MULTILINE)
 SIZE = r"([\d,.]+) ([kMGT]?B)"
 UNITS = {"B": 1, "kB": 10**3, "MB": 10**6, "GB": 10**9, "TB": 10**12}
 
@@ -33,6 +34,12 @@ def held(text: str) -> list[str]:
     """Return the packages that have an update and would not get it."""
     found = HELD.search(text)
     return found[1].split() if found else []
+
+
+def list_downgrades(text: str) -> list[dict]:
+    """Return the updates that install an older version. Only a pin with a priority of 1000 or more causes them."""
+    found = DOWNGRADED.search(text)
+    return [update for update in updates(text) if found and update["name"] in found[1].split()]
 
 
 def size(text: str, before: str) -> int:

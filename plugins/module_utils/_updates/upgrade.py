@@ -32,7 +32,8 @@ class Upgrade:
         only: list[str] | None = None,
     ) -> None:
         self.versions, self.only_security, self.only = versions, only_security, only
-        self.words = ["full-upgrade"] if full else ["upgrade", "--with-new-pkgs"]
+        # apt downgrades only what the machine's pins demand. Without the option, such a pin would stop all updates.
+        self.words = [*(["full-upgrade"] if full else ["upgrade", "--with-new-pkgs"]), "--allow-downgrades"]
         self.preferences = os.path.join(directory, "apt-preferences")
         self.apt = Apt(run, f"Dir::Etc::Preferences={self.preferences}")
         self._forbid([])
@@ -49,9 +50,12 @@ class Upgrade:
     def _is_allowed(self, name: str, version: str) -> bool:
         return (self.only is None or name in self.only) and fnmatch.fnmatchcase(version, self.versions.get(name) or "*")
 
+    def _list_security_archives(self) -> set[str]:
+        return simulation.list_security_archives(self.apt.call("apt-cache", "policy"))
+
     def _list_fixes(self, offers: dict[str, Offer]) -> set[tuple[str, str]]:
         """Return (package, version) of the versions that a security archive has."""
-        archives = simulation.list_security_archives(self.apt.call("apt-cache", "policy")) if offers else set()
+        archives = self._list_security_archives() if offers else set()
         return {
             (name, version)
             for name, offer in offers.items()
@@ -92,6 +96,19 @@ class Upgrade:
         holds = self.apt.list_holds() if missed else []
         blocked = "it needs a package that is held, pinned or missing, or the removal of a package"
         return {name: "it is on hold" if name in holds else blocked for name in missed}
+
+    def list_cautions(self, said: str) -> list[str]:
+        """Return what the user would not expect of these updates. said: from `simulate`."""
+        found = [
+            f"A pin in /etc/apt/preferences or preferences.d downgrades {each['name']} from {each['old']} to {each['new']}."
+            for each in simulation.list_downgrades(said)
+        ]
+        if self.only_security and not self._list_security_archives():
+            found.append(
+                "No apt source has 'security' in its suite or label, so update_machines_security finds no updates. "
+                "Add the security archive to the sources, or do not set the variable."
+            )
+        return found
 
     def needs(self) -> dict[str, int]:
         """Return how many bytes the updates need."""

@@ -4,7 +4,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.module_utils._updates import simulation
+from ansible_collections.aurora.cluster.plugins.module_utils._updates import simulation, steps
 from ansible_collections.aurora.cluster.plugins.module_utils._updates.upgrade import Upgrade
 from doubles.apt_root import AptRoot, run_command
 
@@ -57,3 +57,25 @@ def test_only_planned_packages_and_allowed_versions_are_chosen(machine):
     machine.write("etc/apt/preferences", "Package: app\nPin: version 2\nPin-Priority: 990\n")
     machine.publish("main", ("app", "2"), ("lib", "2"), ("tool", "1.1"), ("tool", "2"))
     assert choose(machine, {"app": "1", "tool": "1*"}, only=["app", "tool"]) == ({"tool": "1.1"}, {})
+
+
+def test_a_pin_on_an_older_version_is_announced_and_applies(machine):
+    machine.write("etc/apt/preferences.d/app", "Package: app\nPin: version 0.9\nPin-Priority: 1001\n")
+    machine.publish("main", ("app", "0.9"), ("tool", "2"))
+    upgrade = Upgrade(run_command, str(machine.root), {}, False, False)
+    (caution,) = upgrade.list_cautions(upgrade.simulate())
+    assert caution.endswith("downgrades app from 1 to 0.9.")
+    assert choose(machine, {"app": "1"}) == ({"tool": "2"}, {})
+    upgrade.simulate()
+    upgrade.download()
+    steps.install(upgrade, "")
+    assert machine.list_versions() == {"app": "0.9", "lib": "1", "tool": "2"}
+
+
+def test_security_updates_without_a_security_archive_are_not_silent(machine):
+    machine.publish("mirror", ("app", "2"))
+    upgrade = Upgrade(run_command, str(machine.root), {}, True, False)
+    (caution,) = upgrade.list_cautions(upgrade.simulate())
+    assert "Add the security archive" in caution
+    machine.publish("bookworm-security", ("app", "2"))
+    assert upgrade.list_cautions(upgrade.simulate()) == []
