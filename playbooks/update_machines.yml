@@ -7,6 +7,32 @@
     why: >-
       The update order depends on the whole cluster. To update only some machines, list them, for example -e update_machines_only=agent1,agent2.
 
+- name: Check the choice of machines and the deadline
+  hosts: aurora_cluster
+  gather_facts: false
+  strategy: ansible.builtin.linear
+  any_errors_fatal: true
+  tasks:
+    - name: Determine which machines to update
+      ansible.builtin.import_tasks: tasks/choose.yml
+      vars:
+        choice: update_machines_only
+        choices: "{{ groups['aurora_cluster'] }}"
+
+    # A deadline that passes during the checks still means today.
+    - name: Record when the run started
+      ansible.builtin.set_fact:
+        __aurora_cluster_started: "{{ now().isoformat() }}"
+      run_once: true
+
+    - name: Check that the deadline has not passed
+      ansible.builtin.fail:
+        msg: Nothing has been changed. {{ __passed | join(' ') }} Set a later time, or do not set the variable.
+      vars:
+        __passed: "{{ __aurora_cluster_chosen | aurora.cluster._passed_deadlines(hostvars, __aurora_cluster_started) }}"
+      when: __passed | length > 0
+      run_once: true
+
 - name: Check the inventory and the machines
   ansible.builtin.import_playbook: preflight.yml
 
@@ -26,15 +52,9 @@
   vars: &proxy
     __proxy: "{{ 'aurora_cluster_proxy' | aurora.cluster._read }}"
   tasks:
-    - name: Determine which machines to update
-      ansible.builtin.import_tasks: tasks/choose.yml
-      vars:
-        choice: update_machines_only
-        choices: "{{ groups['aurora_cluster'] }}"
-
     - name: Read the options of each machine
       ansible.builtin.set_fact:
-        __aurora_cluster_wishes: "{{ __aurora_cluster_chosen | aurora.cluster._machine_wishes(hostvars, now().isoformat()) }}"
+        __aurora_cluster_wishes: "{{ __aurora_cluster_chosen | aurora.cluster._machine_wishes(hostvars, __aurora_cluster_started) }}"
       run_once: true
 
     - name: Check for updates

@@ -116,6 +116,7 @@ class FilterModule(Filters):
             "_unseen": hosts_of_plays.unseen,
             "_with_whole_values": hosts_of_plays.with_whole_values,
             "_machine_wishes": machine_updates.read_wishes,
+            "_passed_deadlines": machine_updates.list_passed_deadlines,
             "_machine_plan": machine_updates.machine_plan,
             "_machine_turns": machine_updates.machine_turns,
             "_machine_step": machines.next_step,

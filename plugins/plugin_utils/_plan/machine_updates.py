@@ -17,6 +17,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._endpoints import a
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import machines
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import leads
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
 
 SEEN = "__aurora_cluster_waiting"
 PLAN = "__aurora_cluster_updates"
@@ -92,10 +93,21 @@ def deadline(until: str, now: str) -> str:
         )
     begin = datetime.fromisoformat(now)
     end = begin.replace(hour=int(found[1]), minute=int(found[2]), second=0, microsecond=0)
-    end = end if end > begin else end + timedelta(days=1)
-    if (passed := begin - (end - timedelta(days=1))) < LATE:
-        raise AnsibleError(
-            f"Nothing has been changed. update_machines_until ({until}) passed {passed // timedelta(minutes=1)} min ago. "
-            "Set a later time, or do not set the variable."
-        )
-    return end.isoformat()
+    return (end if end > begin else end + timedelta(days=1)).isoformat()
+
+
+def list_passed_deadlines(hosts: list[str], hostvars: Mapping[str, Any], now: str) -> list[str]:
+    """Return a sentence for each update_machines_until that passed too recently to mean tomorrow."""
+    by_time: dict[str, list[str]] = {}
+    for host in hosts:
+        if until := read(hostvars[host], "update_machines_until"):
+            by_time.setdefault(until, []).append(host)
+    found = []
+    for until, late in by_time.items():
+        passed = datetime.fromisoformat(now) - datetime.fromisoformat(deadline(until, now)) + timedelta(days=1)
+        if passed < LATE:
+            where = f" for {join_names(late)}" if late != hosts else ""
+            found.append(
+                f"update_machines_until ({until}) passed {passed // timedelta(minutes=1)} min ago{where}. The controller's clock shows {now[11:16]}."
+            )
+    return found

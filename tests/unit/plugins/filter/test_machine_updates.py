@@ -11,6 +11,7 @@ import yaml
 from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.machine_updates import (
     deadline,
+    list_passed_deadlines,
     machine_turns,
     package_versions,
     read_wishes,
@@ -56,8 +57,20 @@ def test_a_time_of_day_is_the_next_one():
 
 @pytest.mark.parametrize(("until", "now"), [("05:00", "2026-12-23T05:02:10"), ("23:59", "2026-12-24T00:01:00")])
 def test_a_late_start_is_refused(until, now):
-    with pytest.raises(AnsibleError, match="passed 2 min ago"):
-        deadline(until, now)
+    hostvars = {"a": {"update_machines_until": until}, "b": {}, "c": {"update_machines_until": "12:00"}}
+    clock = f"The controller's clock shows {now[11:16]}."
+    assert list_passed_deadlines(["a"], hostvars, now) == [f"update_machines_until ({until}) passed 2 min ago. {clock}"]
+    assert list_passed_deadlines([*hostvars], hostvars, now) == [
+        f"update_machines_until ({until}) passed 2 min ago for a. {clock}"
+    ]
+    assert list_passed_deadlines(["b", "c"], hostvars, now) == []
+
+
+def test_a_late_start_is_refused_before_the_machines_are_checked():
+    plays = (PLAYBOOKS / "update_machines.yml").read_text()
+    before, _preflight, after = plays.partition("preflight.yml")
+    assert "_passed_deadlines(hostvars, __aurora_cluster_started)" in before
+    assert "_machine_wishes(hostvars, __aurora_cluster_started)" in after
 
 
 @pytest.mark.parametrize("text", ["300", "25:00", "5 o'clock"])
