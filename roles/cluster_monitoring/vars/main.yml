@@ -204,7 +204,9 @@ __cluster_monitoring_cluster_graphs:
   - title: Disk in use
     unit: share
     lines:
-      - query: topk(8, max by (machine) (1 - node_filesystem_avail_bytes{fstype!~"tmpfs|ramfs|squashfs|erofs|udf"} / node_filesystem_size_bytes))
+      - query: >-
+          topk(8, max by (machine) (1 - node_filesystem_avail_bytes{fstype!~"tmpfs|ramfs|squashfs|erofs|udf"} / node_filesystem_size_bytes
+          unless node_filesystem_readonly == 1))
   - title: Heap of the Aurora schedulers
     unit: share
     lines:
