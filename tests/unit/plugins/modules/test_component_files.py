@@ -206,3 +206,34 @@ def test_a_drop_in_directory_is_deleted_with_its_last_file(tmp_path):
     assert set(run(files, state="absent")["written"]) == set(files)
     left = sorted(str(path.relative_to(tmp_path)) for path in tmp_path.rglob("*"))
     assert left == ["default", "shared.service.d", "shared.service.d/override.conf"]
+
+
+@pytest.mark.parametrize("end", ["", "/"])
+def test_a_linked_directory_gets_its_owner_and_mode(tmp_path, end):
+    (tmp_path / "disk").mkdir(mode=0o700)
+    (tmp_path / "data").symlink_to("disk")
+    owner = "nobody" if os.geteuid() == 0 else ME["owner"]
+    directories = {f"{tmp_path}/data{end}": {**ME, "owner": owner, "mode": "0750"}}
+    assert run({}, directories)["changed"]
+    assert ((tmp_path / "disk").owner(), (tmp_path / "disk").stat().st_mode & 0o777) == (owner, 0o750)
+    assert (tmp_path / "data").is_symlink()
+    assert not run({}, directories)["changed"]
+
+
+def test_a_link_that_another_user_could_have_made_is_not_followed(tmp_path):
+    (tmp_path / "disk").mkdir(mode=0o700)
+    (tmp_path / "open").mkdir()
+    (tmp_path / "open").chmod(0o777)
+    (tmp_path / "open/data").symlink_to("../disk")
+    assert f"Use {tmp_path}/disk in the inventory" in run({}, {f"{tmp_path}/open/data": {**ME, "mode": "0755"}})["msg"]
+    assert (tmp_path / "disk").stat().st_mode & 0o777 == 0o700
+
+
+def test_a_link_to_a_file_with_another_mode_is_replaced(tmp_path):
+    (tmp_path / "theirs").write_text("hush")
+    (tmp_path / "theirs").chmod(0o644)
+    (tmp_path / "login").symlink_to("theirs")
+    files = {f"{tmp_path}/login": {"content": "hush", "mode": "0600", **ME}}
+    assert run(files)["changed"]
+    assert [(tmp_path / name).stat().st_mode & 0o777 for name in ("theirs", "login")] == [0o644, 0o600]
+    assert not run(files)["changed"]
