@@ -88,7 +88,14 @@ class Balancer:
         java = ["java", "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]
         main = ["-cp", "/usr/share/java/zookeeper.jar", "org.apache.zookeeper.server.ZooKeeperServerMain"]
         self.spawn("zookeeper", *java, *main, config)
+        # A starting server may accept a connection and never answer it, and the client would wait for its whole session.
+        until("ZooKeeper serves", self.is_zookeeper_serving, 200)
         self.zk.start(200)
+
+    def is_zookeeper_serving(self):
+        with socket.create_connection(("127.0.0.1", self.zk_port), 10) as connection:
+            connection.sendall(b"srvr")
+            return b"Mode:" in connection.makefile("rb").read()
 
     def configure(self, given, watched=(), **values):
         """Write the settings as the role does. `values` are its variables without their prefix."""
