@@ -143,4 +143,5 @@ class Balancer:
     def servers(self, backend=""):
         """Return name -> status of the servers of a backend, or of all."""
         rows = csv.DictReader(request(self.status_port, "/routes;csv")[1].removeprefix("# ").splitlines())
+        rows = (row for row in rows if row["pxname"].startswith("route:"))
         return {row["svname"]: row["status"] for row in rows if row["type"] == "2" and backend in ("", row["pxname"])}

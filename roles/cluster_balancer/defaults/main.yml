@@ -18,7 +18,7 @@ cluster_balancer_proxy_cidrs: []
 cluster_balancer_access_log: true
 
 cluster_balancer_connect_timeout: 2
-cluster_balancer_client_timeout: 60
+cluster_balancer_client_timeout: 75
 cluster_balancer_server_timeout: 60
 cluster_balancer_tunnel_timeout: 3600
 cluster_balancer_stop_wait: 10

@@ -101,9 +101,9 @@ argument_specs:
         type: int
         default: 2
       cluster_balancer_client_timeout:
-        description: Seconds that a client may be silent during a request.
+        description: Seconds that a client may be silent, during a request or between two. It must be longer than the idle time-out of a proxy in front.
         type: int
-        default: 60
+        default: 75
       cluster_balancer_server_timeout:
         description: Seconds that an instance may be silent during a request.
         type: int

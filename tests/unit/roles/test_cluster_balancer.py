@@ -214,6 +214,25 @@ def test_a_websocket_outlives_a_reload(balancer):
         assert connection.recv(1000) == b"echo\n"
 
 
+def test_a_kept_connection_follows_the_instances_after_a_reload(balancer):
+    old, new = Instance("old"), Instance("new")
+    with contextlib.closing(http.client.HTTPConnection("127.0.0.1", balancer.port, timeout=60)) as connection:
+
+        def post():
+            connection.request("POST", "/", b"x", {"Host": "new.example.org"})
+            return json.load(connection.getresponse())
+
+        with announced(balancer, "www/prod/new", old):
+            before = post()
+            balancer.reload()
+            idle_since = time.monotonic()
+        with announced(balancer, "www/prod/new", new):
+            time.sleep(max(0, idle_since + 11 - time.monotonic()))  # longer than a request's head may take
+            after = post()
+    assert (before["name"], after["name"]) == ("old", "new")
+    assert sorted(after["headers"]) == sorted(before["headers"])
+
+
 def test_https_has_a_certificate_for_each_name_and_http_redirects(balancer):
     secrets, certificates = Secrets(str(balancer.base / "secrets")), []
     for name, known_as in (("*", "other"), ("shop.example.org", "shop.example.org")):
