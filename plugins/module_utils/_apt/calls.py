@@ -32,6 +32,8 @@ BAD_SOURCE = (
     "Check the machine's network and proxy, or correct or disable that source in /etc/apt/sources.list or /etc/apt/sources.list.d. "
     "Then run the same command again."
 )
+RENAMED = re.compile(r"changed its '\w+' value from")
+ACCEPT_RENAMED = "If you expect this change, run `apt-get update --allow-releaseinfo-change` on the machine. Then run the same command again."
 FRONTEND_LOCK = "/var/lib/dpkg/lock-frontend"
 POLICY = "/usr/sbin/policy-rc.d"
 NO_STARTS = "#!/bin/sh\n# aurora.cluster is installing packages.\nexit 101\n"
@@ -118,6 +120,8 @@ class Apt:
         try:
             self.get("update", *(["--option=APT::Update::Error-Mode=any"] if strict else []))
         except Failed as error:
+            if RENAMED.search(str(error)):
+                raise Failed(f"{str(error).rstrip('.')}. {ACCEPT_RENAMED}") from error
             if not strict or "for another process" in str(error):  # an installation adds a remedy of its own
                 raise
             raise Failed(f"{str(error).rstrip('.')}. {BAD_SOURCE}") from error

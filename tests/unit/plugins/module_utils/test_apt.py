@@ -53,6 +53,16 @@ def test_a_source_that_fails_is_named_with_the_remedy(machine):
         machine.apt.refresh(strict=True)
 
 
+@pytest.mark.parametrize("strict", [True, False])
+def test_a_source_with_a_new_label_is_named_with_the_remedy(machine, strict):
+    machine.publish("main", ("tool", "1"))
+    machine.publish("main", ("tool", "2"), label="Renamed", listed=False)
+    with pytest.raises(Failed, match=r"'Renamed'.* run `apt-get update --allow-releaseinfo-change`"):
+        machine.apt.refresh(strict=strict)
+    machine.apt.get("update", "--allow-releaseinfo-change")
+    machine.apt.refresh(strict=strict)
+
+
 def test_the_lines_of_a_failed_script_are_shown(machine):
     script = 'echo "The disk is gone." >&2; for n in 1 2 3 4 5; do echo "advice $n"; done; exit 1'
     machine.publish("main", ("tool", "1", "", script))
