@@ -123,6 +123,8 @@ def test_a_backup_is_refused_over_live_jobs_if_it_is_damaged_and_without_the_clu
 def test_what_was_taken_off_the_machines_comes_back_from_the_backup(backup):
     [status, was] = task()
     assert status == "RUNNING"
+    for name in NAMES:  # a task outlives its stopped agent
+        CLUSTER.machine(name).check_output("! pgrep -f '[t]hermos_executor' || systemctl stop mesos-agent")
     run = CLUSTER.play("playbooks/reset.yml", variables={"reset_data": True, "aurora_cluster_confirm": "example"})
     assert run.status == 0, run.said
     for name in NAMES:
