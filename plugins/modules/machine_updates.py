@@ -110,6 +110,12 @@ daemons:
   returned: when O(state=listed)
   type: dict
   sample: {"zookeeper.service": ["/usr/lib/x86_64-linux-gnu/libssl.so.3"]}
+stopped:
+  description: The cluster's units on this machine that do not run.
+  returned: when O(state=listed)
+  type: list
+  elements: str
+  version_added: 1.0.0
 container:
   description: The kind of container that the machine is. Empty if it runs its own kernel.
   returned: when O(state=listed)
@@ -182,6 +188,11 @@ def outdated(run: Run) -> dict[str, list[str]]:
     return found
 
 
+def list_stopped(run: Run) -> list[str]:
+    """Return the cluster's units that do not run."""
+    return [unit for unit in our_units() if run(["systemctl", "is-active", unit])[0]]
+
+
 def reboot_reasons(run: Run, container: str) -> list[str]:
     """Return why the machine has to reboot."""
     found = [reasons.required()]
@@ -218,6 +229,7 @@ def listed(module: AnsibleModule, upgrade: Upgrade, codename: str) -> dict:
         "lacking": room.lacking(upgrade.needs(), updates) if updates else [],
         "reboot": reboot_reasons(module.run_command, container),
         "daemons": outdated(module.run_command),
+        "stopped": list_stopped(module.run_command),
         "container": container,
         "hosts_rewritten": any(rewriters.warnings(read(HOSTS).encode(), HOSTS, HOSTS, "release")),
         "codename": release.read_codename(),

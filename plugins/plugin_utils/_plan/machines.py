@@ -61,6 +61,7 @@ class Row:
     drain_first: whether the drain comes before the installation. resumed: whether an earlier run was interrupted on it.
     waiting: the tasks that did not run before that run's drain, if it noted them. daemons: its components that are checked after its update.
     names: whether a reboot removes the cluster's names from its hosts file, so that they are written again.
+    stopped: those of `daemons` that do not run. They are started after its update.
     """
 
     host: str
@@ -81,6 +82,7 @@ class Row:
     names: bool = False
     waiting: list[str] | None = None
     daemons: list[str] = field(default_factory=list)
+    stopped: list[str] = field(default_factory=list)
 
 
 def _count(number: int, what: str) -> str:
@@ -164,17 +166,18 @@ def next_step(row: Mapping[str, Any], seen: Mapping[str, Any]) -> dict[str, Any]
     # A daemon that started without the names may listen on the wrong address.
     starts = ["restart"] if row["names"] else ["service", "health"]
     checks = starts if reboots or row["resumed"] else ["health"]
+    entries = {
+        **dict.fromkeys(row["daemons"], checks),
+        **dict.fromkeys(row["stopped"], starts),
+        **{name: ["restart"] for name in restart},
+    }
     drain = row["drain"] and reboots and not row["drain_first"]
     return {
         "host": row["host"],
         "reboot": reboots,
         "drain": drain,
         "undrain": row["drain"] and (drain or bool(seen["begun"].get("drained"))),
-        "entries": [
-            [name, entry]
-            for name in COMPONENTS
-            for entry in (["restart"] if name in restart else checks if name in row["daemons"] else [])
-        ],
+        "entries": [[name, entry] for name in COMPONENTS for entry in entries.get(name, [])],
     }
 
 
@@ -222,6 +225,11 @@ def notes(looks: Mapping[str, Mapping[str, Any]], rows: list[Row], controller: s
             f"Another program, such as cloud-init, rewrites /etc/hosts on {join_names(nameless)}. After a reboot, this playbook writes the names "
             "again and restarts the daemons. aurora.cluster.hosts explains how to turn the rewriting off."
         )
+    found += [
+        f"Stopped on {row.host}, and started after its update: {', '.join(row.stopped)}."
+        for row in rows
+        if row.turn and row.stopped
+    ]
     deadlines = sorted({row.wish.deadline for row in rows if row.turn and row.wish.deadline})
     for deadline in deadlines:
         hosts = join_names([row.host for row in rows if row.turn and row.wish.deadline == deadline])
@@ -290,6 +298,7 @@ def plan(
         each.resumed, each.waiting = bool(begun), [*begun["waiting"]] if begun.get("waiting") is not None else None
         each.names = each.wish.names and looks[each.host]["hosts_rewritten"]
         each.daemons = [name for name in DAEMONS if each.host in in_group[name]]
+        each.stopped = [name for name in each.daemons if name in map(UNIT_OF.get, looks[each.host]["stopped"])]
         each.needs = [
             name for name in ENSEMBLES if each.host in (groups.get(name) or []) and keeps_majority(groups[name])
         ]

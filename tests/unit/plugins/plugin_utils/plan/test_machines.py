@@ -24,7 +24,7 @@ def seen(**more):
     return {
         "updates": [], "held": [], "interrupted": False, "lacking": [], "reboot": [], "daemons": {}, "container": "", "codename": "bookworm", "begun": {},
         "computer": "another", "missed_fixes": {}, "hosts_rewritten": False,
-        "releases_ahead": 0, "obstacles": [], "cautions": [], **more,
+        "releases_ahead": 0, "obstacles": [], "cautions": [], "stopped": [], **more,
     }  # fmt: skip
 
 
@@ -149,6 +149,13 @@ def test_daemons_restart_after_the_names_are_written_again():
     assert "rewrites /etc/hosts on agent1" in plan({"agent1": look}, reboot="always")["table"][-1]
     assert step(look, look, reboot="always")["entries"] == [["mesos_slave", "restart"]]
     assert not plan({"agent1": look}, reboot="always", names=False)["rows"]["agent1"]["names"]
+
+
+def test_a_stopped_daemon_is_announced_and_started():
+    look = seen(updates=[UPDATE], stopped=["thermos.service", "zookeeper.service"])
+    assert plan({"agent1": look})["table"][-1] == "Stopped on agent1, and started after its update: mesos_slave."
+    assert step(look, look)["entries"] == [["mesos_slave", "service"], ["mesos_slave", "health"]]
+    assert not plan({"agent1": {**look, "updates": []}})["to_do"]
 
 
 def test_the_plan_shows_the_day_of_the_deadline():
