@@ -354,7 +354,7 @@ def test_a_later_instance_gets_requests_with_another_algorithm(balancer, line):
         assert ask(balancer, "new.example.org")["name"] == "later"
 
 
-def test_a_cookie_keeps_a_client_on_a_later_instance(balancer):
+def test_a_cookie_keeps_a_client_on_a_later_instance_and_over_a_reload(balancer):
     with (
         configured(balancer, backend_lines=["cookie S insert dynamic", "dynamic-cookie-key k"]),
         announced(balancer, "www/prod/new", Instance("one")),
@@ -365,6 +365,17 @@ def test_a_cookie_keeps_a_client_on_a_later_instance(balancer):
         response = connection.getresponse()
         cookie, name = response.headers["Set-Cookie"].partition(";")[0], json.load(response)["name"]
         assert {ask(balancer, "new.example.org", Cookie=cookie)["name"] for _turn in range(4)} == {name}
+        balancer.reload()
+        assert {ask(balancer, "new.example.org", Cookie=cookie)["name"] for _turn in range(4)} == {name}
+
+
+def test_only_backend_lines_set_a_forwarded_header(balancer):
+    frontend = ["http-request set-header X-Forwarded-Host front"]
+    backend = ["http-request set-header X-Forwarded-Port %[dst_port]"]
+    with configured(balancer, frontend_lines=frontend, backend_lines=backend):
+        headers = json.loads(request(balancer.port, **{"X-Forwarded-Port": "1"})[1])["headers"]
+    found = [(name.lower(), value) for name, value in headers if name.lower().endswith(("-host", "-port"))]
+    assert found == [("x-forwarded-port", str(balancer.port))]
 
 
 def test_only_a_trusted_proxy_tells_the_address_and_scheme_of_a_client(balancer):
