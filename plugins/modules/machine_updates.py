@@ -234,7 +234,10 @@ def listed(module: AnsibleModule, upgrade: Upgrade, codename: str) -> dict:
         "hosts_rewritten": any(rewriters.warnings(read(HOSTS).encode(), HOSTS, HOSTS, "release")),
         "codename": release.read_codename(),
         "releases_ahead": ahead,
-        "obstacles": release.find_obstacles(codename, ahead),
+        "obstacles": [
+            *release.find_obstacles(codename, ahead),
+            *(upgrade.find_repair_obstacles() if interrupted else []),
+        ],
         "cautions": [*upgrade.list_cautions(said), *release.list_cautions(upgrade.apt, codename)],
         "begun": read_note(),
         "computer": computer(),

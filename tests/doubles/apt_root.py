@@ -27,7 +27,8 @@ def run_command(words: list[str], environ_update: dict[str, str] | None = None) 
         env={**os.environ, **(environ_update or {})},
         stdin=subprocess.DEVNULL,
         capture_output=True,
-        text=True,
+        encoding="utf-8",
+        errors="surrogateescape",
         check=False,
     )
     return done.returncode, done.stdout, done.stderr

@@ -100,7 +100,9 @@ class Apt:
         """Return the output of a command, which is repeated while another process holds one of the locks."""
         until = time.monotonic() + PATIENCE
         while True:
-            status, output, errors = self.run([*words], environ_update=ENVIRONMENT)
+            status, *texts = self.run([*words], environ_update=ENVIRONMENT)
+            # A package's script may print any bytes, but Ansible accepts only UTF-8 in a result.
+            output, errors = (text.encode("utf-8", "surrogateescape").decode("utf-8", "replace") for text in texts)
             locked = bool(status and LOCKED.search(errors))
             if not locked or time.monotonic() >= until:
                 break
@@ -167,7 +169,8 @@ class Apt:
         left = os.path.isdir(journal) and any(name.isdigit() for name in os.listdir(journal))
         return left or not {*self.list_states().values()} <= COMPLETE
 
-    def repair(self) -> None:
-        """Finish an interrupted installation."""
+    def repair(self, *newer: str, may_remove: bool = False) -> None:
+        """Finish an interrupted installation. newer: packages to update on the way."""
         self.call("dpkg", "--configure", "--pending", *KEEP_SETTINGS, may_fail=True)
-        self.get("--assume-yes", "--fix-broken", "install")
+        limits = [*([] if may_remove else ["--no-remove"]), *(["--only-upgrade"] if newer else [])]
+        self.get("--assume-yes", *limits, "--fix-broken", "install", *newer)

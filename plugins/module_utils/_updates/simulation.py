@@ -36,6 +36,11 @@ def held(text: str) -> list[str]:
     return found[1].split() if found else []
 
 
+def list_removed(text: str) -> list[str]:
+    """Return the packages that would be removed."""
+    return re.findall(r"^(?:Remv|Purg) (\S+)", text, re.MULTILINE)
+
+
 def list_downgrades(text: str) -> list[dict]:
     """Return the updates that install an older version. Only a pin with a priority of 1000 or more causes them."""
     found = DOWNGRADED.search(text)

@@ -63,7 +63,7 @@ def begin(upgrade: Upgrade, codename: str) -> None:
     write_note(release=codename)
     try:
         if upgrade.apt.is_interrupted():
-            upgrade.apt.repair()
+            upgrade.repair()
         if codename not in ("", release.read_codename()):
             switch_sources(upgrade, codename)
         said = choose(upgrade, codename)
@@ -85,7 +85,7 @@ def begin(upgrade: Upgrade, codename: str) -> None:
 def install(upgrade: Upgrade, codename: str) -> None:
     """Install the updates, and ask the machine for the result."""
     if upgrade.apt.is_interrupted():
-        upgrade.apt.repair()
+        upgrade.repair()
     if simulation.updates(choose(upgrade, codename)) and codename:
         write_note(release=codename, installed="")
     upgrade.install()

@@ -8,7 +8,7 @@ import fnmatch
 import os
 from collections.abc import Callable, Iterable
 
-from ansible_collections.aurora.cluster.plugins.module_utils._apt.calls import Apt, Offer
+from ansible_collections.aurora.cluster.plugins.module_utils._apt.calls import COMPLETE, Apt, Failed, Offer
 from ansible_collections.aurora.cluster.plugins.module_utils._listening import read
 from ansible_collections.aurora.cluster.plugins.module_utils._updates import simulation
 
@@ -31,7 +31,7 @@ class Upgrade:
         full: bool,
         only: list[str] | None = None,
     ) -> None:
-        self.versions, self.only_security, self.only = versions, only_security, only
+        self.versions, self.only_security, self.full, self.only = versions, only_security, full, only
         # apt downgrades only what the machine's pins demand. Without the option, such a pin would stop all updates.
         self.words = [*(["full-upgrade"] if full else ["upgrade", "--with-new-pkgs"]), "--allow-downgrades"]
         self.preferences = os.path.join(directory, "apt-preferences")
@@ -109,6 +109,32 @@ class Upgrade:
                 "Add the security archive to the sources, or do not set the variable."
             )
         return found
+
+    def find_repair_obstacles(self) -> list[str]:
+        """Return why an interrupted installation must not be finished. Only a release upgrade may remove packages."""
+        said = "" if self.full else self.apt.get("--simulate", "--fix-broken", "install", may_fail=True)
+        if not (names := " ".join(simulation.list_removed(said))):
+            return []
+        return [
+            f"An installation is unfinished, and apt would finish it by removing {names}. "
+            "Install what these packages need, or run `apt-get --fix-broken install` on the machine to remove them."
+        ]
+
+    def repair(self) -> None:
+        """Finish an interrupted installation. If a package's script fails, its update may have the fix."""
+        try:
+            self.apt.repair(may_remove=self.full)
+        except Failed:
+            unfinished = {name for name, state in self.apt.list_states().items() if state not in COMPLETE}
+            offers = self.apt.find_offers(sorted(unfinished - {*self.apt.list_holds()}))
+            newer = [
+                name
+                for name, offer in offers.items()
+                if offer.candidate not in ("", offer.installed) and self._is_allowed(name, offer.candidate)
+            ]
+            if not newer:
+                raise
+            self.apt.repair(*newer, may_remove=self.full)
 
     def needs(self) -> dict[str, int]:
         """Return how many bytes the updates need."""

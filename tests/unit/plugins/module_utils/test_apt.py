@@ -73,6 +73,12 @@ def test_the_lines_of_a_failed_script_are_shown(machine):
         machine.apt.repair()
 
 
+def test_a_script_that_prints_latin_1_gives_valid_text(machine):
+    machine.publish("main", ("tool", "1", "", r"printf 'Ger\344t fehlt\n'; exit 1"))
+    with pytest.raises(Failed, match="Ger\ufffdt fehlt"):
+        packages.install(machine.apt, ["tool"])
+
+
 def test_daemons_do_not_start_and_the_policy_of_the_machine_comes_back(machine):
     policy = Path(calls.POLICY)
     policy.write_text("of the machine")

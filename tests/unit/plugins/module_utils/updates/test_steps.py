@@ -3,7 +3,9 @@
 
 from __future__ import annotations
 
+import contextlib
 import shutil
+import subprocess
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -123,3 +125,26 @@ def test_notes_of_0_4_0_open(root, text, codename):
     steps.finish()
     note.write_note()
     assert note.read_note()["drained"] is False
+
+
+def test_a_repair_removes_no_package_and_the_plan_names_it(root):
+    with pytest.raises(subprocess.CalledProcessError):
+        root.install(("needy", "1", "missing"))
+    ordinary = Upgrade(run_command, str(root.root), {}, False, False)
+    [obstacle] = ordinary.find_repair_obstacles()
+    assert "removing needy" in obstacle
+    with pytest.raises(Failed):
+        steps.begin(ordinary, "")
+    assert root.apt.list_states()["needy"] == "unpacked"
+
+
+@pytest.mark.parametrize(("allowed", "expected"), [("*", {"broken": "2"}), ("1", {})])
+def test_a_half_configured_package_gets_its_fixed_version(root, allowed, expected):
+    with pytest.raises(subprocess.CalledProcessError):
+        root.install(("broken", "1", "", "exit 1"))
+    root.publish("bookworm", ("broken", "2"))
+    ordinary = Upgrade(run_command, str(root.root), {"broken": allowed}, False, False)
+    assert ordinary.find_repair_obstacles() == []
+    with contextlib.nullcontext() if expected else pytest.raises(Failed):
+        steps.begin(ordinary, "")
+    assert root.list_versions() == expected
