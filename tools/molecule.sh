@@ -23,9 +23,9 @@ if [ "$#" -eq 0 ]; then
   # These, whole operations, and three of each with TLS take longer than all else together: `make test-operations`. One needs a build of Aurora.
   export PYTEST_ADDOPTS="-m 'not operation' --durations=15" MEMBERS=one
   unset PYTHONUNBUFFERED # with it, Python reads each local module from its pipe one byte at a time
-  left_out=(aurora exoscale grow hosts partial sources)
+  left_out=(aurora exoscale grow ha hosts partial sources)
   names=()
-  for name in secured default cloudstack ha molecule/*/; do # so that two at a time end together
+  for name in secured default cloudstack molecule/*/; do # so that two at a time end together
     name="$(basename "$name")"
     if [ -e "molecule/$name/molecule.yml" ] && [[ " ${names[*]} ${left_out[*]} " != *" $name "* ]]; then names+=("$name"); fi
   done

@@ -41,11 +41,11 @@ mkdir -p "$home/.config/pip"
 pip config list | sed -n "s/^\(global\|install\|:env:\)\.\([^=]*\)='\(.*\)'$/\2 = \3/p" |
   { printf '[global]\nquiet = 1\n'; awk -F ' = ' '{value[$1] = $0} END {for (key in value) print value[key]}'; } >"$home/.config/pip/pip.conf"
 
-# Each Python that works here is tested with; launchers for versions that are not installed are left out.
+# The oldest and the newest Python are tested with, if they work here. tools/matrix.sh names all versions.
 bin="$PWD/.cache/sanity/bin"
 rm -rf "$bin"
 mkdir "$bin"
-for version in 3.8 3.9 3.10 3.12 3.13; do
+for version in ${PYTHONS:-3.8 3.13}; do
   if real="$(tools/find_python.sh "$version" 2>/dev/null)"; then
     ln -s "$real" "$bin/python$version"
   fi

@@ -64,6 +64,7 @@ def test_second_build_does_nothing(package):
     assert package.stat().st_mtime_ns == before.st_mtime_ns
 
 
+@pytest.mark.slow
 def test_same_sources_give_the_same_bytes(package, tmp_path):
     subprocess.run([sys.executable, HERE.parent / "build.py", tmp_path], check=True, capture_output=True)
     assert (tmp_path / package.name).read_bytes() == package.read_bytes()

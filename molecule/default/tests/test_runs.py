@@ -40,6 +40,7 @@ def test_a_changed_setting_restarts_its_daemon_once_and_no_other(master):
     assert started(master) != between
 
 
+@pytest.mark.operation
 def test_a_run_that_was_cut_off_before_the_restart_is_made_good(master):
     # What a cut-off run leaves: files that are as they should be and a daemon that has not read them.
     master.check_output("sed -i 's/^[0-9a-f]*/0000/' /run/aurora-cluster/mesos-master.service.sha256")
@@ -49,6 +50,7 @@ def test_a_run_that_was_cut_off_before_the_restart_is_made_good(master):
     assert started(master) != before
 
 
+@pytest.mark.operation
 def test_a_taken_port_is_named_with_its_holder_before_any_change():
     run = CLUSTER.play("playbooks/site.yml", "-e", "mesos_master_port=22")
     assert run.status != 0
@@ -77,6 +79,7 @@ def test_machines_that_do_not_answer_are_all_named_before_any_change():
         ),
     ],
 )
+@pytest.mark.operation
 def test_a_missing_package_is_named_with_its_variable_and_nothing_is_restarted(master, skipped, said):
     before = started(master)
     run = CLUSTER.play("playbooks/mesos_master.yml", *skipped, "-e", "mesos_master_package_version=9.9.9")
