@@ -78,13 +78,13 @@
               run `aurora job status {{ __job }}` on {{ inventory_hostname }} for the task's events. Then run this playbook again.
               On slow machines, raise hello_world_timeout.
 
-    - name: Start hello_web, and ask it through the balancer
+    - name: Start hello_web and send requests through the balancer
       when: __route | length > 0
       vars:
         __route: "{{ hostvars | aurora.cluster._routes(groups) | selectattr('job', 'equalto', 'www-data/prod/hello_web') | first | default({}) }}"
         __instances: "{{ [2, groups['mesos_slave'] | default([]) | length] | min or 2 }}"
       block:
-        - name: Launch hello_web and wait until it is running
+        - name: Launch hello_web and wait until the job is running
           aurora.cluster.aurora_job:
             key: "{{ __cluster }}/{{ __route.job }}"
             content: "{{ lookup('ansible.builtin.file', 'hello_web.aurora', rstrip=false) | replace('instances=2', 'instances=' ~ __instances)

@@ -107,7 +107,7 @@ class Balancer:
         balancer |= {"settings": str(self.base / "settings"), "state": self.base / "state", "log": "stdout"}
         balancer |= {"addresses": ["127.0.0.1"], "status_address": "127.0.0.1", "routes": routes, "certificates": []}
         loader = jinja2.FileSystemLoader(ROLE / "templates")
-        templates = jinja2.Environment(loader=loader, trim_blocks=True, undefined=jinja2.StrictUndefined)  # noqa: S701
+        templates = jinja2.Environment(loader=loader, trim_blocks=True, undefined=jinja2.StrictUndefined)  # noqa: S701 - not HTML
         for name in ("haproxy.cfg", "routes.map", "certificates.list"):
             text = templates.get_template(f"{name}.j2").render(balancer=balancer | values, draft=False)
             (self.base / "settings" / name).write_text(text)

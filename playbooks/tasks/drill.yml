@@ -43,7 +43,7 @@
         packages: [nftables]
       when: __failure == 'cut-off' and inventory_hostname in __aurora_cluster_drill.hosts
 
-    # The unit ends by itself if this run is interrupted.
+    # The unit ends by itself if this run is interrupted. No module starts a transient unit.
     - name: Start to send requests to the routes # noqa: command-instead-of-module
       ansible.builtin.shell:
         cmd: |

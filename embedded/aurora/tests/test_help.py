@@ -72,19 +72,19 @@ def test_the_examples_are_valid_command_lines(parsers):
         (f"task logs {KEY} --tail=-1", 6, "expected a number of lines, got -1"),
     ],
 )
-def test_overview_and_suggestions(run, line, code, said):  # noqa: F811
+def test_overview_and_suggestions(run, line, code, said):  # noqa: F811 - imported fixtures
     ended, out, err = run(*line.split())
     assert (ended, said in out + err) == (code, True), out + err
 
 
-def test_the_other_programs_suggest_too(run, aurora):  # noqa: F811
+def test_the_other_programs_suggest_too(run, aurora):  # noqa: F811 - imported fixtures
     assert run("host-drain", program=aurora.admin)[2].endswith("did you mean host_drain?\n")
     with mock.patch("signal.signal"):
         code, _out, err = run("stauts", program=thermos)
     assert (code, err.endswith("did you mean status?\n")) == (2, True)
 
 
-def test_one_line_for_each_instance(run, world):  # noqa: F811
+def test_one_line_for_each_instance(run, world):  # noqa: F811 - imported fixtures
     ok(run("job", "create", KEY, "jobs.aurora", "--wait-until=RUNNING"))
     ok(run("job", "add", f"{KEY}/0", "1", "--wait-until=RUNNING"))
     ok(run("job", "kill", f"{KEY}/2"))
@@ -122,7 +122,7 @@ def settings(tmp_path, monkeypatch):
         ("job create 'open", None),
     ],
 )
-def test_completion(run, settings, line, found):  # noqa: F811
+def test_completion(run, settings, line, found):  # noqa: F811 - imported fixtures
     settings("http://127.0.0.1:1")
     ok(run("job", "create", KEY, "jobs.aurora"))
     code, out, _err = run("--complete-line", f"aurora {line}")

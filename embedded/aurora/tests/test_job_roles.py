@@ -12,9 +12,9 @@ from aurora.common import job_roles, mesos
 from aurora.executor import health, job, role, settings
 from conftest import get
 from test_executor import agent, checks, execute, shell  # noqa: F401 - fixtures are among them
-from test_executor_images import PROCESS, ended, image, log, shelf  # noqa: F401
+from test_executor_images import PROCESS, ended, image, log, shelf  # noqa: F401 - fixtures are among them
 from test_observer import write_ours
-from test_observer_door import ANN, HERE, THERE, observe  # noqa: F401
+from test_observer_door import ANN, HERE, THERE, observe  # noqa: F401 - fixtures are among them
 
 MIA = {"Authorization": mesos.basic("mia", "m")}
 TASK = {job_roles.FOR_TASK: "1"}  # the tests run as root

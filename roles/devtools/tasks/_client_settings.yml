@@ -68,6 +68,7 @@
           {% endfor %}
       when: leader | length == 0
 
+    # A directory that the user chose keeps its mode. The files have their own.
     - name: Create the directory
       ansible.builtin.file: # noqa: risky-file-permissions
         path: "{{ directory }}"
