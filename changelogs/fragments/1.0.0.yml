@@ -5,7 +5,7 @@ release_summary: >-
 major_changes:
   - >-
     cluster_balancer - this new, optional component gives jobs an address for HTTP, HTTPS and WebSockets, with Debian's HAProxy. Updates and drains take an
-    instance out of its route before they stop it. ``status``, ``drill`` and the monitoring cover the routes.
+    instance out of its route before they stop it. ``status``, ``drill`` and the monitoring cover the routes. ``balancer_absent`` removes it.
   - >-
     Teams - ``aurora_cluster_job_roles`` gives a role its Unix user, directories and secrets on every agent. ``aurora_cluster_logins`` gives people their
     own logins at the scheduler and the observer.
@@ -17,7 +17,7 @@ minor_changes:
     Clients - the new command ``aurora task logs`` prints and follows a task's output without SSH. Every command has help and Bash completion.
   - >-
     aurora_scheduler - releases 0.26 and 0.27 of the upstream scheduler run on Debian's Java. Preflight checks ``aurora_scheduler_options`` against the
-    flags of the release. Webhooks work on Java 16 and later.
+    flags of the release.
   - >-
     Drains wait for the SLA policies of jobs on the upstream scheduler. After ``mesos_slave_drain_timeout``, a drain continues with a warning. With
     ``mesos_slave_drain_strict_sla``, it stops instead.
@@ -79,9 +79,10 @@ bugfixes:
   - >-
     The package ``mesos`` 1.11.0-4 starts on Debian 12 even if it was built on a newer system.
   - >-
-    Deployments work where sudo sets umask 077, and where a data directory is a symbolic link. An upstream scheduler that hangs in its shutdown is
-    restarted.
+    Deployments work where sudo sets umask 077, and where a data directory is a symbolic link.
   - >-
-    instances_local - machines work on Ubuntu, and beside Docker or ufw.
+    aurora_scheduler - webhooks work on Java 16 and later. An upstream scheduler that hangs in its shutdown is restarted.
+  - >-
+    instances_local - machines work beside Docker or ufw. The role finds Debian's mirror on other systems with apt, such as Ubuntu.
   - >-
     brief - names each machine, task and item that failed, with the whole reason.
