@@ -78,10 +78,11 @@ def test_each_playbook_is_read_as_far_as_the_message():
 
 
 @pytest.mark.ansible
-def test_a_role_in_another_playbook_gives_the_message(tmp_path):
+@pytest.mark.parametrize("entry", ["main", "configure"])
+def test_a_role_in_another_playbook_gives_the_message(tmp_path, entry):
     (tmp_path / "inventory.yml").write_text(INVENTORY)
     (tmp_path / "own.yml").write_text(
-        "- {hosts: all, gather_facts: false, tasks: [import_role: {name: aurora.cluster.zookeeper, tasks_from: configure}]}"
+        f"- {{hosts: all, gather_facts: false, tasks: [import_role: {{name: aurora.cluster.zookeeper, tasks_from: {entry}}}]}}"
     )
     command = [
         sys.executable,

@@ -1,4 +1,10 @@
 ---
+# In a user's own playbook, no preflight comes before a role's first change.
+- name: Refuse an ansible-core that is too old
+  ansible.builtin.fail:
+    msg: "{{ ansible_version.full | aurora.cluster._core_problem }}"
+  when: ansible_version.full | aurora.cluster._core_problem is string
+
 # One check skips a machine that has the wanted version. With _common_fetch_only, a machine with another version only downloads the
 # files: its daemons keep running, and the installation follows when they are restarted.
 - name: "Install the archive, or configure the package source: {{ _common_component }}"
