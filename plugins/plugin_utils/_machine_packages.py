@@ -9,7 +9,10 @@ import re
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import programs, released
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain_groups, plain_hosts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import effective_value, load_roles
-from ansible_collections.aurora.cluster.plugins.plugin_utils._scheduler_kind import JAVA_PACKAGES
+from ansible_collections.aurora.cluster.plugins.plugin_utils._scheduler_kind import (
+    JAVA_PACKAGES,
+    has_upstream_scheduler,
+)
 
 # Ansible's module for apt needs it, and a small Debian lacks it.
 ALWAYS = ("python3-apt",)
@@ -35,11 +38,15 @@ def packages_of(variables, defaults, prefix):
     def effective(name):
         return effective_value(variables, defaults, f"{prefix}_{name}")
 
+    proxy = ["nginx"] if prefix == "aurora_scheduler" and int(effective("tls_port") or 0) else []
     if released(variables, prefix):  # its package is there already (playbooks/_release.yml)
-        return [*JAVA_PACKAGES, *(effective("package_dependencies") or [])]
+        return [*JAVA_PACKAGES, *proxy, *(effective("package_dependencies") or [])]
     own = [f"{effective('package_name')}={effective('package_version')}"]
     with_images = prefix == "mesos_slave_executor" and variables.get("mesos_slave_images") == "executor"
     more = list(effective("package_dependencies") or []) + (IMAGES if with_images else [])
+    more += proxy
+    if prefix == "aurora_scheduler" and has_upstream_scheduler(variables, defaults):
+        more += JAVA_PACKAGES
     if prefix == "cluster_monitoring":
         more += [name for name in MONITORING if name not in [re.split("[=/]", other)[0] for other in more]]
     return (own if effective("install_method") == "package" else []) + more
