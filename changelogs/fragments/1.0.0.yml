@@ -81,8 +81,10 @@ bugfixes:
   - >-
     Deployments work where sudo sets umask 077, and where a data directory is a symbolic link.
   - >-
-    aurora_scheduler - webhooks work on Java 16 and later. An upstream scheduler that hangs in its shutdown is restarted.
+    aurora_scheduler - webhooks work on Java 16 and later. An upstream scheduler that hangs in its shutdown is restarted. ``bundle`` includes
+    the scheduler's Java and nginx.
   - >-
-    instances_local - machines work beside Docker or ufw. The role finds Debian's mirror on other systems with apt, such as Ubuntu.
+    instances_local - machines work beside Docker or ufw. The role finds Debian's mirror on other systems with apt, such as Ubuntu. ``make up``
+    waits for apt's lock, and works with a broken apt source or a missing locale.
   - >-
     brief - names each machine, task and item that failed, with the whole reason.

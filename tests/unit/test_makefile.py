@@ -110,6 +110,34 @@ def test_up_names_the_container_before_it_installs(tmp_path, programs, reason):
     assert not (tmp_path / "asked").exists() or (tmp_path / "asked").read_text() == "update\n"
 
 
+def test_setup_waits_for_the_lock_and_passes_a_broken_source(tmp_path):
+    apt = """case "$*" in *--simulate*) test -e lists; exit ;; esac
+        test -e "tried-$1" || { : >"tried-$1"; echo 'E: Could not get lock /var/lib/apt/lists/lock'; exit 100; }
+        test "$1" = install || { : >lists; echo 'E: The repository cdrom does not have a Release file'; exit 100; }
+        : >installed"""
+    done = run_tool(tmp_path, ["tools/setup.sh"], {**APT, "apt-get": apt, "sleep": "true", "python3": "true"})
+    assert (tmp_path / "installed").exists(), done.stderr
+    assert done.stdout.count("another program uses apt") == 2
+    assert "The repository cdrom" in done.stderr
+
+
+@pytest.mark.parametrize("variable", ["LANG", "LC_TIME", "LC_ALL"])
+def test_ansible_starts_with_a_locale_that_is_missing(tmp_path, variable):
+    assert "ansible [core" in make(tmp_path, "plan", "ansible --version; exit;", **{variable: "xx_YY.UTF-8"})
+
+
+@pytest.mark.skipif(os.geteuid() != 0, reason="only root can give files to another user")
+def test_sudo_works_in_a_path_with_a_space(tmp_path):
+    checkout = tmp_path / "My Projects"
+    checkout.mkdir()
+    for name in ("Makefile", "tools"):
+        (checkout / name).symlink_to(ROOT / name)
+    os.chown(checkout, 1234, 1234)
+    command = ["make", "--assume-old=tools", "plan", "PLAY=touch new; exit;"]
+    subprocess.run(command, cwd=checkout, env={"PATH": os.environ["PATH"]}, check=True)
+    assert (checkout / "new").stat().st_uid == 1234
+
+
 @pytest.mark.parametrize("ci", ["", "true"])
 @pytest.mark.parametrize("missing", ["", "3.9", "3.13"])
 def test_what_is_left_out_is_named_and_fails_ci(tmp_path, missing, ci):
