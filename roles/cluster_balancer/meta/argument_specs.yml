@@ -2,6 +2,7 @@
 argument_specs:
   main:
     short_description: Install, configure, start and check the load balancer
+    version_added: 1.0.0
     description: The entry points install, configure, service and health, in this order.
     options: &options
       cluster_balancer_install_method:
