@@ -10,6 +10,7 @@ import os
 import re
 import shutil
 from collections.abc import Collection
+from typing import Any
 
 MOUNTS = "/proc/self/mountinfo"
 # What a new disk or a home directory has, and the state that the collection moves aside.
@@ -51,10 +52,14 @@ def list_deletable(directory: str, kept: Collection[str]) -> list[str]:
     return found
 
 
-def _raise_with_path(_function: object, path: str, info: tuple) -> None:
-    """Before Python 3.13, an error of rmtree has only the last part of the path."""
-    info[1].filename = path
-    raise info[1]
+def _delete_tree(directory: str) -> None:
+    """Raise the first error with its whole path. Depending on Python's version, rmtree names only the file or only its directory."""
+    errors: list[tuple[str, Any]] = []
+    shutil.rmtree(directory, onerror=lambda _function, path, info: errors.append((path, info[1])))
+    if errors:
+        path, error = errors[0]
+        error.filename = path
+        raise error
 
 
 def delete_data(directory: str, keep: Collection[str], check_mode: bool) -> tuple[bool, list[str]]:
@@ -68,7 +73,7 @@ def delete_data(directory: str, keep: Collection[str], check_mode: bool) -> tupl
     paths = list_deletable(directory, kept)
     for path in [] if check_mode else paths:
         if os.path.isdir(path) and not os.path.islink(path):
-            shutil.rmtree(path, onerror=_raise_with_path)
+            _delete_tree(path)
         else:
             os.unlink(path)
     return bool(paths), mounts
