@@ -8,7 +8,7 @@ import json
 import shlex
 
 import pytest
-from conftest import AGENTS, CLUSTER, ONE, OPERATOR, SCHEDULERS, ask, task
+from conftest import AGENTS, CLUSTER, MASTERS, ONE, OPERATOR, SCHEDULERS, ask, task
 
 pytestmark = pytest.mark.operation
 
@@ -136,7 +136,9 @@ def test_a_removed_login_does_not_stay_at_an_agent_unnoticed(play, tmp_path):
     agent = running["slaveHost"]
     silent.write_text(json.dumps({"all": {"hosts": {agent: {"ansible_port": 2222}}}}))
     run = play("site.yml", f"--inventory={silent}", uid=0, status=1)
-    assert (f"[{agent}]: UNREACHABLE" in run.words, run.changes) == (True, {}), run.said
+    # Preflight already refuses a silent machine that is also a member of an ensemble.
+    refusal = f"host {agent}: does not answer" if agent in MASTERS + SCHEDULERS else f"[{agent}]: UNREACHABLE"
+    assert (refusal in run.words, run.changes) == (True, {}), run.said
 
     run = play("site.yml", f"--limit=!{agent}", uid=0)
     assert f"logins have changed, but this run leaves out mesos_slave on {agent}" in run.words, run.said
