@@ -52,8 +52,11 @@ def main() -> None:
         stop(arguments.cache)
         command = ["ip", "address", "delete", f"{arguments.address}/32", "dev", "lo"]
         subprocess.run(command, check=False, capture_output=True)  # 2: it is gone already
-        shutil.rmtree(sets)
-        print("the package cache")
+        if arguments.cache.exists():
+            shutil.rmtree(arguments.cache)
+            print("the package cache")
+        if not any(sets.iterdir()):  # instances_local_directory may be next to the user's files
+            sets.rmdir()
 
 
 if __name__ == "__main__":

@@ -285,6 +285,10 @@ def test_the_package_cache_ends_with_the_last_set(tmp_path):
         assert ending.communicate(timeout=30)[0] == "the package cache\n"
     assert not sets.exists()
 
+    cache.mkdir(parents=True)
+    (sets / "own-notes").touch()
+    assert (end(), end(), [path.name for path in sets.iterdir()]) == ("the package cache\n", "", ["own-notes"])
+
 
 def test_a_machine_that_was_upgraded_runs_its_new_release(tmp_path):
     home, image = tmp_path / "machines/box", tmp_path / "images/bookworm-1"
