@@ -85,6 +85,7 @@ bugfixes:
     the scheduler's Java and nginx.
   - >-
     instances_local - machines work beside Docker or ufw. The role finds Debian's mirror on other systems with apt, such as Ubuntu. ``make up``
-    waits for apt's lock, and works with a broken apt source or a missing locale.
+    waits for apt's lock, and works with a broken apt source, a missing locale or umask 077. ``destroy`` keeps files that are next to
+    ``instances_local_directory``.
   - >-
     brief - names each machine, task and item that failed, with the whole reason.

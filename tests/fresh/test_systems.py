@@ -28,8 +28,10 @@ test ! -e "/sys/class/net/ac-$CLUSTER"
 
 UP = """
 useradd --create-home ada
-mv /root/cluster /home/ada
-cd /home/ada/cluster
+mv /root/cluster '/home/ada/my cluster'
+cd '/home/ada/my cluster'
+umask 077
+export LANG=xx_YY.UTF-8 PIP_USER=true
 chown --recursive ada: .
 as_ada() { setpriv --reuid=ada --regid=ada --clear-groups "$@"; }
 as_ada make up && exit 1

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Makes a copy of an image that has more Debian packages. Usage: add_packages.sh IMAGE COPY PACKAGE...
 set -eu
+umask 022
 image=$1 target=$2
 shift 2
 [ ! -d "$target" ] || exit 0

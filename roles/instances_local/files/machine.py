@@ -332,6 +332,7 @@ def clean(arguments: argparse.Namespace) -> None:
 
 
 def main() -> None:
+    os.umask(0o022)  # all users of a machine must be able to read its root directory
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     commands = parser.add_subparsers(required=True)
 

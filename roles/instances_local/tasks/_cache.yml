@@ -17,9 +17,17 @@
 # inventories that the machines are new, so that agents get their address as their name.
 - name: Create the directory for the machine set
   ansible.builtin.command:
-    argv: [flock, "{{ __instances_local_lock }}", mkdir, --parents, "{{ instances_local_directory }}/named-by-address"]
+    argv: [flock, "{{ __instances_local_lock }}", install, --directory, "{{ instances_local_directory }}/named-by-address"]
     creates: "{{ instances_local_directory }}/machines" # Ansible's ssh may have made the directory itself
   register: __instances_local_new
+
+# Ansible's ssh may have made it under a strict umask. Any other directory is the user's.
+- name: Let the package cache enter the directory of all sets
+  ansible.builtin.file:
+    path: "{{ __instances_local_home }}"
+    state: directory
+    mode: a+x
+  when: __instances_local_new is changed and __instances_local_home == '/var/lib/aurora-cluster'
 
 - name: Create the package cache directories
   ansible.builtin.file:

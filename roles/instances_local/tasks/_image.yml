@@ -15,7 +15,7 @@
 - name: "Build the image (first run only, about 30 s): {{ __instances_local_image | basename }}"
   ansible.builtin.command:
     argv: [flock, "{{ __instances_local_images }}/.lock", unshare, --mount, sh, -s, "{{ __instances_local_image }}"]
-    stdin: "{{ __instances_local_recipe }}"
+    stdin: "umask 022\n{{ __instances_local_recipe }}" # a change in the script would rename the image
     creates: "{{ __instances_local_image }}"
 
 - name: "Install instances_local_packages in a copy of the image (first run only): {{ __instances_local_release }}"
