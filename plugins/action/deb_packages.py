@@ -40,7 +40,7 @@ def lacking(packages: list[str], shown: str) -> tuple[list[str], bool]:
     """
     versions = {}
     for line in shown.splitlines():
-        name, state, version = [*line.split(), "", ""][:3]
+        name, state, version = [*line.split(), "", "", ""][:3]  # sudo's password prompt leaves an empty line
         if state in PRESENT:
             versions[name] = version
     wanted = [package.partition("=")[::2] for package in packages]

@@ -31,6 +31,8 @@ SHOWN = "mesos ii  1.11.0-3\nopenjdk-17-jre-headless hi  17.0.9\nnginx rc  1.22.
 )
 def test_what_is_lacking(packages, missing, first_is_there):
     assert lacking(packages, SHOWN) == (missing, first_is_there)
+    in_a_terminal = f"\nsudo: unable to resolve host one\n\n{SHOWN}".replace("\n", "\r\n")
+    assert lacking(packages, in_a_terminal) == (missing, first_is_there)
 
 
 @pytest.fixture
