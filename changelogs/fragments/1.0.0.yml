@@ -79,12 +79,12 @@ bugfixes:
   - >-
     The package ``mesos`` 1.11.0-4 starts on Debian 12 even if it was built on a newer system.
   - >-
-    Deployments work where sudo sets umask 077, and where a data directory is a symbolic link.
+    Deployments work where sudo asks for a password or sets umask 077, and where a data directory is a symbolic link.
   - >-
     aurora_scheduler - webhooks work on Java 16 and later. An upstream scheduler that hangs in its shutdown is restarted. ``bundle`` includes
     the scheduler's Java and nginx.
   - >-
-    instances_local - machines work beside Docker or ufw. The role finds Debian's mirror on other systems with apt, such as Ubuntu. ``make up``
+    instances_local - machines work beside Docker, ufw or a VPN. The role finds Debian's mirror on other systems with apt, such as Ubuntu. ``make up``
     waits for apt's lock, and works with a broken apt source, a missing locale or umask 077. ``destroy`` keeps files that are next to
     ``instances_local_directory``.
   - >-

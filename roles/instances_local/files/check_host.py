@@ -153,7 +153,8 @@ def route_problems(wish: dict, routes: str) -> list[str]:
         existing = ipaddress.ip_network(
             (int(destination, 16).to_bytes(4, sys.byteorder), bin(int(mask, 16)).count("1"))
         )
-        if existing.prefixlen == 0:
+        # A VPN splits the default route into a few large parts. No private network is larger than /8.
+        if existing.prefixlen < 8:
             continue
         problems += [
             f"{variable} ({network}) overlaps network {existing} on interface {interface}; set {variable} to a different value"

@@ -39,6 +39,11 @@ def network(**change):
     return {"subnet": "10.175.38", "bridge": "ac-dev", "cache": "10.63.255.1", **change}
 
 
+def test_a_vpn_for_all_traffic_is_no_overlap():
+    half = "tun0 00000000 00000000 0001 0 0 0 00000080 0 0 0"
+    assert check_host.route_problems(network(), ROUTES + half) == []
+
+
 def test_own_bridge_is_no_overlap():
     assert check_host.route_problems(network(), ROUTES) == []
 
@@ -215,7 +220,7 @@ def test_a_machine_that_stays_away_is_shown_with_its_console(tmp_path):
     done = subprocess.run(
         [
             *[sys.executable, FILES / "wait_machines.py", "--directory", tmp_path, "--cache", "127.0.0.1:9"],
-            *["--timeout", "1", "one=127.0.70.2"],
+            *["--timeout", "1", "--bridge", "ac-dev", "one=127.0.70.2"],
         ],
         check=True,
         capture_output=True,
@@ -257,9 +262,10 @@ def test_the_time_limit_of_a_path_says_nothing_about_the_boot(tmp_path, monkeypa
 
 
 def test_the_remedy_follows_the_reason():
-    assert "firewall" in wait_machines.remedy("cannot reach 10.63.255.1:3143", "10.63.255.1:3143")
-    assert "package cache" in wait_machines.remedy("cannot reach 10.63.255.1:3143", "10.63.255.1:3143")
-    assert "another machine" in wait_machines.remedy("cannot reach 10.70.0.9:22", "10.63.255.1:3143")
+    assert "iifname ac-dev accept" in wait_machines.remedy("cannot reach 10.70.0.9:22", "10.63.255.1:3143", "ac-dev")
+    assert "firewall" in wait_machines.remedy("cannot reach 10.63.255.1:3143", "10.63.255.1:3143", "ac-dev")
+    assert "package cache" in wait_machines.remedy("cannot reach 10.63.255.1:3143", "10.63.255.1:3143", "ac-dev")
+    assert "another machine" in wait_machines.remedy("cannot reach 10.70.0.9:22", "10.63.255.1:3143", "ac-dev")
 
 
 def test_the_package_cache_ends_with_the_last_set(tmp_path):
