@@ -84,6 +84,10 @@ def find_blocked_chains(computer: Host, machine: Host) -> set[str]:
             id="ufw-outgoing",
         ),
         pytest.param("iptables -A FORWARD -j REJECT", {"FORWARD"}, id="last-rule"),
+        pytest.param("iptables -A FORWARD -m comment --comment '999 drop all' -j DROP", {"FORWARD"}, id="comment"),
+        pytest.param(
+            "iptables -N LOGDROP; iptables -A LOGDROP -j DROP; iptables -A FORWARD -j LOGDROP", {"FORWARD"}, id="chain"
+        ),
     ],
 )
 def test_only_the_needed_rules_are_added_and_then_removed(hosts, firewall, chains):

@@ -14,9 +14,13 @@ mark="-m comment --comment aurora-cluster-$bridge -j ACCEPT"
 # Without iptables, or without its kernel modules, there are no rules.
 rules=$(iptables --wait --list-rules 2>/dev/null) || exit 0
 
+# The targets that drop all packets, with the user's chains that log first.
+plain=$(echo "$rules" | sed -E 's/ -m comment --comment ("[^"]*"|[^ ]+)//')
+dropping=$(echo "$plain" | sed -nE 's/^-A ([[:alnum:]_-]+) -j (DROP|REJECT( .*)?)$/|\1/p' | tr -d '\n')
+
 # Print the rule if its chain needs it. The rules are spelled as iptables lists them.
 print_if_needed() {
-  if echo "$rules" | grep -qE -- "^(-P $1 DROP|-A $1 -j (DROP|REJECT.*))$"; then echo "$* $mark"; fi
+  if echo "$plain" | grep -qE -- "^(-P $1 DROP|-A $1 -[gj] (DROP|REJECT.*$dropping))$"; then echo "$* $mark"; fi
 }
 
 wanted=
