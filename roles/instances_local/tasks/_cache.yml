@@ -21,13 +21,14 @@
     creates: "{{ instances_local_directory }}/machines" # Ansible's ssh may have made the directory itself
   register: __instances_local_new
 
-# Ansible's ssh may have made it under a strict umask. Any other directory is the user's.
-- name: Let the package cache enter the directory of all sets
+# Ansible's ssh or a build may have made them under a strict umask. Directories other than the defaults are the user's.
+- name: Let the package cache enter its parent directories
   ansible.builtin.file:
-    path: "{{ __instances_local_home }}"
+    path: "{{ item }}"
     state: directory
     mode: a+x
-  when: __instances_local_new is changed and __instances_local_home == '/var/lib/aurora-cluster'
+  loop: ["{{ __instances_local_home }}", "{{ instances_local_cache_directory }}"]
+  when: __instances_local_new is changed and item in ['/var/lib/aurora-cluster', '/var/cache/aurora-cluster']
 
 - name: Create the package cache directories
   ansible.builtin.file:
