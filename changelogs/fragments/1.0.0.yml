@@ -79,7 +79,7 @@ bugfixes:
   - >-
     The package ``mesos`` 1.11.0-4 starts on Debian 12 even if it was built on a newer system.
   - >-
-    Deployments work where sudo asks for a password or sets umask 077, and where a data directory is a symbolic link.
+    Deployments work where sudo asks for a password or sets umask 077, where an unrelated apt source is dead, and where a data directory is a symbolic link.
   - >-
     aurora_scheduler - webhooks work on Java 16 and later. An upstream scheduler that hangs in its shutdown is restarted. ``bundle`` includes
     the scheduler's Java and nginx.

@@ -174,19 +174,26 @@ class ActionModule(Action):
         A machine without a network cannot update its lists, and a machine fresh from an image has old lists or none.
         """
         arguments = {name: given[name] for name in ("packages", "masked", "replaces", "fetch_only", "record")}
-        first = ""
         if not given["update"]:
             try:
                 return self._module("aurora.cluster.deb_packages", arguments, task_vars)
             except AnsibleActionFail as error:
                 if not error.result["elsewhere"]:
                     raise
-                first = f"{error.message} "
                 if given["bring"]:
                     self._index(given["path"], task_vars)
         try:
             return self._module("aurora.cluster.deb_packages", {**arguments, "update": True}, task_vars)
         except AnsibleActionFail as error:
-            if error.result["stale"]:
-                raise failure({"msg": f"{first}{error.message}"}) from None
-            raise
+            if given["update"] or not error.result["stale"]:
+                raise
+            unread = error.message
+        # One dead source fails the update, but the other sources may have the packages.
+        try:
+            answer = self._module("aurora.cluster.deb_packages", arguments, task_vars)
+        except AnsibleActionFail as error:
+            if not error.result["elsewhere"]:
+                raise
+            raise failure({"msg": f"{error.message} {unread}"}) from None
+        self._display.warning(f"{task_vars['inventory_hostname']}: apt used its other sources, because {unread}")
+        return answer

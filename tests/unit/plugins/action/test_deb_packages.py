@@ -4,10 +4,12 @@
 from __future__ import annotations
 
 import tarfile
+from unittest.mock import Mock
 
 import pytest
 from ansible.utils.hashing import checksum_s
 from ansible_collections.aurora.cluster.plugins.action.deb_packages import (
+    ActionModule,
     archive,
     failure,
     lacking,
@@ -142,3 +144,16 @@ def test_two_packages_with_the_same_file_are_named_with_the_command():
 )
 def test_another_source_is_no_remedy_for_what_is_wrong_on_the_machine(said, elsewhere):
     assert failure({"msg": said}).result["elsewhere"] is elsewhere
+
+
+@pytest.mark.parametrize("found", [True, False])
+def test_a_dead_source_fails_only_a_package_that_the_others_lack(found):
+    missing, dead = failure({"msg": "Unable to locate mesos"}), failure({"msg": "vendor answers 404", "stale": True})
+    action = Mock(_module=Mock(side_effect=[missing, dead, {"changed": True} if found else missing]))
+    given = dict.fromkeys(("packages", "masked", "replaces", "fetch_only", "record", "update", "bring"))
+    if found:
+        assert ActionModule._with_lists(action, given, {"inventory_hostname": "one"}) == {"changed": True}
+        assert "vendor answers 404" in action._display.warning.call_args.args[0]
+    else:
+        with pytest.raises(type(missing), match="Unable to locate mesos vendor answers 404"):
+            ActionModule._with_lists(action, given, {"inventory_hostname": "one"})
