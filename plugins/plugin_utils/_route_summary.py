@@ -33,6 +33,14 @@ def _find_address(variables: Mapping[str, Any], otherwise: str) -> str:
     return otherwise if first in ("0.0.0.0", "::") else first  # noqa: S104 compared, not bound
 
 
+def _find_machine_address(variables: Mapping[str, Any], machine: str) -> str:
+    """Prefer ansible_host, which is public in a cloud. A name without a domain may be an alias that only ssh knows."""
+    address, own = str(variables.get("ansible_host", machine)), variables.get("cluster_address")
+    if "." in address or ":" in address or not own:
+        return address
+    return str(own if isinstance(own, str) else own[0])
+
+
 def describe_routes(hostvars: Any, groups: Groups, healthy: Mapping[str, list[str]]) -> dict[str, dict[str, Any]]:
     """Return each route's address, job and healthy instances. A route that no balancer reported has None as its instances."""
     found = {}
@@ -40,7 +48,7 @@ def describe_routes(hostvars: Any, groups: Groups, healthy: Mapping[str, list[st
         variables = hostvars[balancer := groups[GROUP][0]]
         host = route["host"]
         if host == ANY_HOST:
-            host = _find_address(variables, str(variables.get("ansible_host", balancer)))
+            host = _find_address(variables, _find_machine_address(variables, balancer))
         address = _compose_url(route, variables, host)
         found[route["name"]] = {"address": address, "job": route["job"], "instances": healthy.get(route["name"])}
     return found
