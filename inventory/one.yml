@@ -4,12 +4,13 @@ all:
   vars:
     aurora_cluster_provider: local
     instances_local_cluster: one
+    instances_local_subnet: "{{ instances_local_cluster | aurora.cluster.local_subnet }}"
     instances_local_directory: /var/lib/aurora-cluster/{{ instances_local_cluster }}
     hosts_block: "{{ instances_local_cluster }}"
 
 aurora_cluster:
   vars:
-    ansible_host: "{{ instances_local_cluster | aurora.cluster.local_subnet }}.{{ instances_local_number }}"
+    ansible_host: "{{ instances_local_subnet }}.{{ instances_local_number }}"
     ansible_user: root
     ansible_ssh_common_args: -F {{ instances_local_directory }}/ssh_config
     ansible_python_interpreter: /usr/bin/python3
