@@ -5,6 +5,7 @@
 # container.sh shell   a shell on the machine with the clients
 # container.sh down    remove the container and its volume
 set -euo pipefail
+unset CDPATH
 cd "$(dirname "$0")/.."
 
 name=aurora-cluster
