@@ -185,7 +185,7 @@ class ActionModule(Action):
         try:
             return self._module("aurora.cluster.deb_packages", {**arguments, "update": True}, task_vars)
         except AnsibleActionFail as error:
-            if given["update"] or not error.result["stale"]:
+            if not given["packages"] or not error.result["stale"]:
                 raise
             unread = error.message
         # One dead source fails the update, but the other sources may have the packages.

@@ -147,10 +147,13 @@ def test_another_source_is_no_remedy_for_what_is_wrong_on_the_machine(said, else
 
 
 @pytest.mark.parametrize("found", [True, False])
-def test_a_dead_source_fails_only_a_package_that_the_others_lack(found):
+@pytest.mark.parametrize("update", [True, False])
+def test_a_dead_source_fails_only_a_package_that_the_others_lack(found, update):
     missing, dead = failure({"msg": "Unable to locate mesos"}), failure({"msg": "vendor answers 404", "stale": True})
-    action = Mock(_module=Mock(side_effect=[missing, dead, {"changed": True} if found else missing]))
-    given = dict.fromkeys(("packages", "masked", "replaces", "fetch_only", "record", "update", "bring"))
+    answers = [*([] if update else [missing]), dead, {"changed": True} if found else missing]
+    action = Mock(_module=Mock(side_effect=answers))
+    given = dict.fromkeys(("masked", "replaces", "fetch_only", "record", "bring"))
+    given.update(packages=["mesos"], update=update)
     if found:
         assert ActionModule._with_lists(action, given, {"inventory_hostname": "one"}) == {"changed": True}
         assert "vendor answers 404" in action._display.warning.call_args.args[0]
