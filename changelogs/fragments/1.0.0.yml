@@ -82,7 +82,7 @@ bugfixes:
     Deployments work where sudo asks for a password or sets umask 077, where an unrelated apt source is dead, and where a data directory is a symbolic link.
   - >-
     aurora_scheduler - webhooks work on Java 16 and later. An upstream scheduler that hangs in its shutdown is restarted. ``bundle`` includes
-    the scheduler's Java and nginx.
+    the scheduler's Java and nginx, and the firewall's nftables.
   - >-
     instances_local - machines work beside Docker, ufw or a VPN. The role finds Debian's mirror on other systems with apt, such as Ubuntu. ``make up``
     waits for apt's lock, and works with a broken apt source, a missing locale or umask 077. ``destroy`` keeps files that are next to
