@@ -33,6 +33,11 @@ def stop(cache: pathlib.Path) -> None:
         time.sleep(0.2)
 
 
+def holds_machines(directory: pathlib.Path) -> bool:
+    """Tell a set from a directory of the user. A new set has only named-by-address."""
+    return any((directory / name).is_dir() for name in ("machines", "named-by-address"))
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--lock", type=pathlib.Path, required=True)
@@ -47,7 +52,7 @@ def main() -> None:
     sets = arguments.cache.parent
     with arguments.lock.open("w", encoding="ascii") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        if not sets.is_dir() or any(path.is_dir() for path in sets.iterdir() if path != arguments.cache):
+        if not sets.is_dir() or any(holds_machines(path) for path in sets.iterdir()):
             return
         stop(arguments.cache)
         command = ["ip", "address", "delete", f"{arguments.address}/32", "dev", "lo"]

@@ -268,7 +268,8 @@ def test_the_remedy_follows_the_reason():
     assert "another machine" in wait_machines.remedy("cannot reach 10.70.0.9:22", "10.63.255.1:3143", "ac-dev")
 
 
-def test_the_package_cache_ends_with_the_last_set(tmp_path):
+@pytest.mark.parametrize("content", ["machines", "named-by-address"])
+def test_the_package_cache_ends_with_the_last_set(tmp_path, content):
     sets, lock = tmp_path / "sets", tmp_path / "lock"
     cache, other = sets / ".package-cache", sets / "other"
     command = [sys.executable, FILES / "end_cache.py", f"--lock={lock}", f"--cache={cache}", "--address=127.0.70.9"]
@@ -278,13 +279,14 @@ def test_the_package_cache_ends_with_the_last_set(tmp_path):
 
     assert end() == ""
     cache.mkdir(parents=True)
-    other.mkdir()
+    (other / content).mkdir(parents=True)
     # The shell notes its pid where the process is looked for, as the module local_processes has it.
     shell = ["sh", "-c", f"echo $$ >{cache}/process.pid; exec sleep 60"]
     with subprocess.Popen(shell, env={**os.environ, "AURORA_CLUSTER_PROCESS": str(cache)}) as process:
         while not (cache / "process.pid").exists():
             pass
         assert (end(), process.poll(), cache.exists()) == ("", None, True)
+        (other / content).rmdir()
         other.rmdir()
         ending = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
         process.wait(30)
@@ -293,7 +295,9 @@ def test_the_package_cache_ends_with_the_last_set(tmp_path):
 
     cache.mkdir(parents=True)
     (sets / "own-notes").touch()
-    assert (end(), end(), [path.name for path in sets.iterdir()]) == ("the package cache\n", "", ["own-notes"])
+    (sets / "own-directory").mkdir()
+    assert (end(), end()) == ("the package cache\n", "")
+    assert {path.name for path in sets.iterdir()} == {"own-notes", "own-directory"}
 
 
 def test_a_machine_that_was_upgraded_runs_its_new_release(tmp_path):
