@@ -21,6 +21,7 @@ import warnings
 from pathlib import Path
 
 CLONE_NEWNS = 0x20000
+SYS_PIDFD_OPEN = 434
 
 
 def preload() -> None:
@@ -39,6 +40,13 @@ def preload() -> None:
     Templar(DataLoader()).template(trust_as_template("{{ 'all' | aurora.cluster.preloaded }}"))
 
 
+def open_pidfd(pid: int) -> int:
+    """Replace os.pidfd_open, which conda-forge's Python lacks."""
+    if (file := ctypes.CDLL(None, use_errno=True).syscall(SYS_PIDFD_OPEN, pid, 0)) < 0:
+        raise OSError(ctypes.get_errno(), f"cannot watch process {pid}")
+    return file
+
+
 def serve(listener: socket.socket) -> socket.socket | None:
     """Fork for each client, and send the client its fork's exit status. A fork returns its connection, and the server returns None at its end."""
     runs: dict[int, tuple[int, socket.socket]] = {}  # by a file that is readable when the fork has ended
@@ -50,7 +58,7 @@ def serve(listener: socket.socket) -> socket.socket | None:
             connection = listener.accept()[0]
             if not (child := os.fork()):
                 return connection
-            runs[os.pidfd_open(child)] = child, connection
+            runs[open_pidfd(child)] = child, connection
             continue
         child, connection = runs.pop(ready)
         os.close(ready)
