@@ -8,8 +8,8 @@ import re
 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import programs, released
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain_groups, plain_hosts
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import effective_value, load_roles
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.values import is_true
 from ansible_collections.aurora.cluster.plugins.plugin_utils._scheduler_kind import (
     JAVA_PACKAGES,
     has_upstream_scheduler,
@@ -30,7 +30,7 @@ def machine_packages(hostvars, groups):
     found = dict.fromkeys(ALWAYS)
     for host, _role, prefix in programs(hosts, groups, known):
         found.update(dict.fromkeys(packages_of(hosts[host], known.defaults, prefix)))
-    if any(is_true(variables.get("firewall_enabled", False)) for variables in hosts.values()):
+    if any(read(variables, "firewall_enabled") for variables in hosts.values()):
         found["nftables"] = None
     return list(found)
 
