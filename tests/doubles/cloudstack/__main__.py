@@ -43,7 +43,7 @@ def main() -> None:
         help="how long jobs take",
     )
     parser.add_argument("--fail", type=fault_of, action="append", default=[], metavar="COMMAND[:NAME[:TEXT]]")
-    parser.add_argument("--throttle", type=int, metavar="CALLS", help="so many calls per second and account")
+    parser.add_argument("--throttle", type=int, metavar="CALLS", help="wait a second after so many calls")
     parser.add_argument("--hardened", action="store_true", help="insist on POST and on times close to now")
     parser.add_argument("--answers", choices=["cloudstack", "retired", "proxy"], default="cloudstack")
     parser.add_argument("--state", type=Path, help="a file that keeps what the double knows when it is ended")

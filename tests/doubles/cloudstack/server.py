@@ -25,26 +25,31 @@ PROXY = "<!DOCTYPE html><html><head><title>502 Bad Gateway</title></head><body><
 
 
 class Throttle:
-    """Lets an account call so many times in so many seconds, as the API's rate limit does."""
+    """Lets an account call so many times, then refuses it for so many seconds, with the answer of the API's rate limit.
+
+    The seconds count from the first refusal, so that a caller on a busy computer meets the limit too.
+    """
 
     def __init__(self, calls: int, seconds: float) -> None:
         self.calls = calls
         self.seconds = seconds
         self.refused = 0
-        self._windows: dict[str, tuple[float, int]] = {}
+        self._counts: dict[str, int] = {}
+        self._refused_until: dict[str, float] = {}
 
     def check(self, account: str) -> None:
-        begin, count = self._windows.get(account, (0.0, 0))
-        left = begin + self.seconds - time.monotonic()
-        if left <= 0:
-            begin, count, left = time.monotonic(), 0, self.seconds
+        now, count = time.monotonic(), self._counts.get(account, 0)
+        if account in self._refused_until and self._refused_until[account] <= now:
+            del self._refused_until[account]
+            count = 0
         if count >= self.calls:
+            left = self._refused_until.setdefault(account, now + self.seconds) - now
             self.refused += 1
             milliseconds = max(1, int(left * 1000))
             raise ApiError(
                 429, f"The given user has reached his/her account api limit, please retry after {milliseconds} ms."
             )
-        self._windows[account] = (begin, count + 1)
+        self._counts[account] = count + 1
 
 
 class Server(socketserver.ThreadingTCPServer):
