@@ -6,7 +6,9 @@ from __future__ import annotations
 import os
 import platform
 import re
+import shlex
 import subprocess
+import sys
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -30,7 +32,8 @@ def format_table(head: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
 
 def write_section(title: str, script: str, text: str) -> None:
     """Print a section, and replace the section of that title on the page."""
-    section = f"## {title}\n\n`python tests/bench/{Path(script).name}`, on {describe_computer()}.\n\n{text.strip()}"
+    command = shlex.join(["python", f"tests/bench/{Path(script).name}", *sys.argv[1:]])
+    section = f"## {title}\n\n`{command}`, on {describe_computer()}.\n\n{text.strip()}"
     print(section)
     parts = [part.strip() for part in re.split(r"^(?=## )", PAGE.read_text(), flags=re.MULTILINE)]
     sections = {part.partition("\n")[0]: part for part in parts} | {f"## {title}": section}
