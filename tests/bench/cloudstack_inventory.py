@@ -32,7 +32,8 @@ from doubles.cloudstack import Double
 
 BENCH = ROOT / ".cache" / "bench"
 PACKAGE = "ansible==14.5.0"
-SECTION = """The cloud has {machines:,} machines. Each figure is the median of three runs. In brackets is the ratio to a plugin that only copies the API's fields.
+SECTION = """The cloud has {machines:,} machines. Each figure is the median of three runs.
+In brackets is the ratio to a plugin that only copies the API's fields.
 
 {table}
 

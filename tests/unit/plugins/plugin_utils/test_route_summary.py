@@ -17,5 +17,5 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._route_summary impo
 )
 def test_a_routes_address_is_no_ssh_alias(reached_at, own, shown):
     variables = {"ansible_host": reached_at, "cluster_address": own, "cluster_balancer_routes": {"*": "www/prod/web"}}
-    (route,) = describe_routes({"one": variables}, {"cluster_balancer": ["one"]}, {}).values()
+    (route,) = list(describe_routes({"one": variables}, {"cluster_balancer": ["one"]}, {}).values())
     assert route["address"] == f"http://{shown}/"
