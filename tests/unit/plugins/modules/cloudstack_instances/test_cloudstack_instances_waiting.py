@@ -68,8 +68,21 @@ def test_one_deadline_for_all_of_it(run, double):
     assert names(double) == ["b"]
 
 
+def hold_until_reported(double, read_progress):
+    """Let each deployment last until its machine is the first that the module waits for."""
+
+    def hold(name):
+        deadline = time.monotonic() + 120
+        while f"Waiting for {name}" not in read_progress() and time.monotonic() < deadline:
+            time.sleep(0.02)
+        return 0
+
+    double.cloud.seconds["deployVirtualMachine"] = hold
+
+
+@pytest.mark.usefixtures("idle_clock")
 def test_what_is_waited_for_is_in_the_log(run, double, logged):
-    double.cloud.seconds["deployVirtualMachine"] = {"a": 0.5, "b": 1}.get
+    hold_until_reported(double, lambda: " ".join(logged))
     assert run(**wish("a", "b"))["failed"] is False
     assert [text.split(" [")[0] for text in logged if text.startswith("Waiting for")][-1] == "Waiting for b"
     assert any(text.startswith("Waiting for a, b [0 s elapsed") for text in logged)
@@ -95,7 +108,7 @@ def test_progress_is_told_when_it_changes_and_every_half_a_minute():
 
 def test_what_is_waited_for_is_in_the_file_that_somebody_follows(run, double, tmp_path):
     file = tmp_path / "progress"
-    double.cloud.seconds["deployVirtualMachine"] = {"a": 0.3, "b": 1.5}.get
+    hold_until_reported(double, file.read_text)
     assert run(progress_file=str(file), **wish("a", "b"))["failed"] is False
     lines = file.read_text().splitlines()
     assert lines[0].startswith("Waiting for a, b [")
