@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from ansible.errors import AnsibleError
 from ansible.vars.hostvars import HostVarsVars
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.facts import read_raw_variables
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import cluster_hosts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.templates import Search
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
@@ -114,7 +115,7 @@ def plain_hosts(hostvars, groups, known):
     hosts, names = {}, {}
     wanted = {}
     for host in cluster_hosts(groups):
-        raw = hostvars.raw_get(host)
+        raw = read_raw_variables(hostvars, host)
         for name in raw:
             if name not in wanted:
                 wanted[name] = looked_at(name, known)
