@@ -30,6 +30,7 @@ build_ignore:
   - changelogs/config.yaml
   - changelogs/fragments
   - client-settings
+  - collections
   - constraints.txt
   - docs/site
   - embedded/*/tests

@@ -13,7 +13,7 @@ cd "$(dirname "$script")/.."
 create_system() {
   local release=$1 options
   mapfile -t options < <(apt-config dump | sed -nE 's/^(Acquire::(Check-|https?::Proxy).*);$/--aptopt=\1/p')
-  PYTHONPATH=.cache/collections:roles/instances_local/files .cache/venv/bin/python -B - "$release" >"$place/sources.list" <<'END'
+  PYTHONPATH=collections:roles/instances_local/files .cache/venv/bin/python -B - "$release" >"$place/sources.list" <<'END'
 import sys
 from ansible_collections.aurora.cluster.plugins.plugin_utils._local_machines import local_apt_sources
 from check_host import find_archives

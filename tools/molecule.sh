@@ -50,7 +50,7 @@ fi
 # directory, in the namespaces of all processes, for a machine's mounts show in its own alone.
 remains() {
   local bridge
-  bridge="$(PYTHONPATH=.cache/collections python -c '
+  bridge="$(PYTHONPATH=collections python -c '
 import sys
 from ansible_collections.aurora.cluster.plugins.plugin_utils._local_machines import local_bridge
 print(local_bridge(sys.argv[1]))' "$1")"

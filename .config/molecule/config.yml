@@ -8,7 +8,7 @@ ansible:
         - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/inventory.yml
   env:
     ANSIBLE_CONFIG: ${MOLECULE_PROJECT_DIRECTORY}/ansible.cfg
-    ANSIBLE_COLLECTIONS_PATH: ${MOLECULE_PROJECT_DIRECTORY}/.cache/collections
+    ANSIBLE_COLLECTIONS_PATH: ${MOLECULE_PROJECT_DIRECTORY}/collections
     ANSIBLE_STDOUT_CALLBACK: ansible.builtin.default # for tools/molecule.sh, and to see which task failed
   playbooks:
     create: ${MOLECULE_PROJECT_DIRECTORY}/playbooks/provision.yml

@@ -141,7 +141,7 @@ def compare(machines: int, collections: Path, directory: Path) -> list[tuple[str
         fill(double, machines)
         environment = {
             **double.environment(),
-            "ANSIBLE_COLLECTIONS_PATH": f"{ROOT}/.cache/collections:{collections}",
+            "ANSIBLE_COLLECTIONS_PATH": f"{ROOT}/collections:{collections}",
             "CLOUDSTACK_TIMEOUT": "60",
             "ANSIBLE_INVENTORY_PLUGINS": str(directory),
             "ANSIBLE_INVENTORY_ENABLED": "bare,auto",

@@ -28,7 +28,7 @@ import types
 import zipimport
 from pathlib import Path
 
-sys.path[:0] = [str(Path(__file__).parents[1]), str(Path(__file__).parents[2] / ".cache/collections")]
+sys.path[:0] = [str(Path(__file__).parents[1]), str(Path(__file__).parents[2] / "collections")]
 
 from ansible.module_utils import basic, common, facts, service, urls
 from ansible.module_utils._internal._ansiballz import _loader

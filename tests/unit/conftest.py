@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Lets `import ansible_collections.aurora.cluster…` find this checkout as Ansible does, by the link `make tools` makes."""
+"""Lets `import ansible_collections.aurora.cluster…` find this checkout as Ansible does, by the links below collections/."""
 
 from __future__ import annotations
 

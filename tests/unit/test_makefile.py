@@ -42,7 +42,7 @@ def test_a_target_names_the_configuration(tmp_path, target):
 def test_settings_for_other_projects_do_not_hide_the_checkout(tmp_path):
     play = "env | grep -e ^CDPATH -e ^ANSIBLE_COLLECTIONS_PATH; exit;"
     said = make(tmp_path, "plan", play, CDPATH="/src", ANSIBLE_COLLECTIONS_PATH="/mine")
-    assert said == f"ANSIBLE_COLLECTIONS_PATH={tmp_path}/.cache/collections:/mine\n"
+    assert said == f"ANSIBLE_COLLECTIONS_PATH={tmp_path}/collections:/mine\n"
 
 
 def test_it_is_read_where_everybody_can_write(tmp_path):

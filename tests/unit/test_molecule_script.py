@@ -23,7 +23,7 @@ def run(tmp_path):
             (tmp_path / name).mkdir(parents=True)
         (tmp_path / "tools/molecule.sh").symlink_to(ROOT / "tools/molecule.sh")
         (tmp_path / "tests").symlink_to(ROOT / "tests")
-        (tmp_path / ".cache/collections").symlink_to(ROOT / ".cache/collections")
+        (tmp_path / "collections").symlink_to(ROOT / "collections")
         (tmp_path / "molecule/trial/molecule.yml").write_text(f"env: {{CLUSTER: {cluster}}}\n")
         for name, words in {"molecule": said, "find": found}.items():
             (tmp_path / "bin" / name).write_text(f"#!/bin/sh\necho '{words}'\n")

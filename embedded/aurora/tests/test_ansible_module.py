@@ -68,7 +68,7 @@ def run(installed, world, tmp_path):
         environment = {**os.environ, "AURORA_CONFIG_ROOT": str(tmp_path), "HOME": str(tmp_path)}
         done = subprocess.run(
             [sys.executable, "-c", RUN, json.dumps({k: v for k, v in given.items() if v is not None})],
-            env={**environment, "PYTHONPATH": str(REPO / ".cache/collections")},
+            env={**environment, "PYTHONPATH": str(REPO / "collections")},
             capture_output=True,
             text=True,
             check=False,

@@ -43,7 +43,7 @@ def run_module(settings, **options):
     done = subprocess.run(
         [sys.executable, ROOT / "plugins/modules/alert_receiver.py"],
         input=json.dumps({"ANSIBLE_MODULE_ARGS": options}),
-        env={**os.environ, "PATH": f"{PROGRAMS}:{os.environ['PATH']}", "PYTHONPATH": str(ROOT / ".cache/collections")},
+        env={**os.environ, "PATH": f"{PROGRAMS}:{os.environ['PATH']}", "PYTHONPATH": str(ROOT / "collections")},
         capture_output=True,
         text=True,
         check=False,

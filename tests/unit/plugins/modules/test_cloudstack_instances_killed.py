@@ -34,7 +34,7 @@ def environment(tmp_path):
         **kept,
         "HOME": str(tmp_path),
         "CLOUDSTACK_POLL_INTERVAL": "0.1",
-        "PYTHONPATH": str(ROOT / ".cache/collections"),
+        "PYTHONPATH": str(ROOT / "collections"),
     }
 
 

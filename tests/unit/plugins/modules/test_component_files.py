@@ -38,7 +38,7 @@ def run(
     }
     done = subprocess.run(
         [sys.executable, ROOT / "plugins/modules/component_files.py"],
-        env={**os.environ, "PYTHONPATH": str(ROOT / ".cache/collections")},
+        env={**os.environ, "PYTHONPATH": str(ROOT / "collections")},
         input=json.dumps(
             {"ANSIBLE_MODULE_ARGS": {**options, **{f"_ansible_{name}": is_so for name, is_so in how.items()}}}
         ),

@@ -17,7 +17,7 @@ ROOT = Path(__file__).parents[4]
 def run(directory, *packages):
     done = subprocess.run(
         [sys.executable, ROOT / "plugins/modules/deb_bundle.py"],
-        env={**os.environ, "PYTHONPATH": str(ROOT / ".cache/collections")},
+        env={**os.environ, "PYTHONPATH": str(ROOT / "collections")},
         input=json.dumps({"ANSIBLE_MODULE_ARGS": {"path": str(directory), "packages": packages}}),
         capture_output=True,
         text=True,

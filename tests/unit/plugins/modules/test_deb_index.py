@@ -21,7 +21,7 @@ MODULE = ROOT / "plugins/modules/deb_index.py"
 def run(directory, **options):
     done = subprocess.run(
         [sys.executable, MODULE],
-        env={**os.environ, "PYTHONPATH": str(ROOT / ".cache/collections")},
+        env={**os.environ, "PYTHONPATH": str(ROOT / "collections")},
         input=json.dumps({"ANSIBLE_MODULE_ARGS": {"path": str(directory), **options}}),
         capture_output=True,
         text=True,

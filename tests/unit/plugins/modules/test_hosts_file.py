@@ -44,7 +44,7 @@ def environment():
     # Other Pythons use this one's ansible-core.
     return {
         **os.environ,
-        "PYTHONPATH": os.pathsep.join([str(ROOT / ".cache" / "collections"), str(Path(ansible.__path__[0]).parent)]),
+        "PYTHONPATH": os.pathsep.join([str(ROOT / "collections"), str(Path(ansible.__path__[0]).parent)]),
     }
 
 

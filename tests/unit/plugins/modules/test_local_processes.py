@@ -28,7 +28,7 @@ def run(processes, **options):
     done = subprocess.run(
         [sys.executable, MODULE],
         input=json.dumps(arguments),
-        env={**os.environ, "PYTHONPATH": str(ROOT / ".cache/collections")},
+        env={**os.environ, "PYTHONPATH": str(ROOT / "collections")},
         capture_output=True,
         text=True,
         check=False,
