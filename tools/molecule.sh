@@ -80,7 +80,7 @@ for scenario in "$@"; do
   fi
   log=".cache/molecule/$scenario.log"
   # The runs of Ansible share their work, except in default and cloudstack. These deploy with the oldest and the newest Ansible, unchanged.
-  shared=(python tests/run_ansible.py)
+  shared=(python tests/support/run_ansible.py)
   [ "$scenario" != default ] || shared=()
   "${shared[@]}" molecule test --scenario-name "$scenario" 2>&1 | tee "$log"
   # Counted to the end: a grep that leaves at the first match would break the pipe, which pipefail takes for a failure.

@@ -21,7 +21,7 @@ suppress_warnings = [
     "myst.header",  # the READMEs of roles continue below a generated heading
     "ref.ref",  # labels in Ansible's own documentation; `make lint` looks whether those of the collection are there
     "ref.envvar",  # Ansible's own variables, such as ANSIBLE_LOG_PATH
-    "myst.xref_missing",  # links to files that are no pages; tests/unit/test_pages.py looks whether they are there
+    "myst.xref_missing",  # links to files that are no pages; tests/unit/tree/test_pages.py looks whether they are there
     "toc.not_included",  # a role's page is found by its links, and by the search
 ]
 

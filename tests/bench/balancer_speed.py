@@ -19,7 +19,7 @@ import time
 from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
-sys.path[:0] = [str(ROOT / "tests"), str(ROOT / "collections")]
+sys.path[:0] = [str(ROOT / "tests/support"), str(ROOT / "collections")]
 
 from balancer import HAPROXY, Balancer, free_port, request, until
 from bench._page import format_table, write_section

@@ -24,7 +24,7 @@ from typing import NamedTuple
 
 import yaml
 
-sys.path.insert(0, str(Path(__file__).parents[1]))
+sys.path.insert(0, str(Path(__file__).parents[1] / "support"))
 from bench._page import format_table, write_section
 
 ROOT = Path(__file__).parents[2]

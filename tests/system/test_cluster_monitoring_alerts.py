@@ -1,0 +1,133 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The alerts of the role cluster_monitoring, tested by Prometheus' own program."""
+
+from __future__ import annotations
+
+import subprocess
+from pathlib import Path
+
+import pytest
+import yaml
+
+ROOT = Path(__file__).parents[2]
+RULES = ROOT / "roles/cluster_monitoring/files/rules.yml"
+PROMTOOL = ROOT / ".cache/promtool"
+DAY = 86400
+HEALTHY = {
+    'up{component="zookeeper", instance="a:2181", machine="a"}': 1,
+    'up{component="mesos_master", instance="a:5050", machine="a"}': 1,
+    'up{component="aurora_scheduler", instance="a:8081", machine="a"}': 1,
+    'up{job="tasks", instance="a:31000"}': 0,
+    'haproxy_backend_active_servers{machine="a", proxy="no-route"}': 0,
+    'haproxy_backend_active_servers{machine="a", route="*"}': 2,
+    'zk_leads{machine="a"}': 1,
+    'zk_leads{machine="b"}': 0,
+    'master_elected{machine="a"}': 1,
+    'framework_registered{machine="a"}': 1,
+    'slave_registered{machine="a"}': 1,
+    'master_elected{machine="b"}': 0,
+    'master_slaves_connected{machine="a"}': 1,
+    'master_slaves_connected{machine="b"}': 0,
+    'task_store_PENDING{machine="a"}': 0,
+    # One crash long ago, and a failed backup before the series begin.
+    'task_store_THROTTLED{machine="a"}': "0 1 1 0x17",
+    'scheduler_backup_failed{machine="a"}': 3,
+    'certificate_expiry_seconds{machine="a"}': 31 * DAY,
+    'certificate_lifetime_seconds{machine="a"}': 730 * DAY,
+    'certificate_expiry_seconds{machine="b"}': 3 * DAY,
+    'certificate_lifetime_seconds{machine="b"}': 7 * DAY,
+    'authority_expiry_seconds{machine="a"}': 31 * DAY,
+    'master_cpus_percent{machine="a"}': 0.5,
+    'master_mem_percent{machine="a"}': 0.5,
+    'jvm_memory_heap_mb_used{machine="a"}': 100,
+    'jvm_memory_heap_mb_max{machine="a"}': 500,
+    'node_filesystem_avail_bytes{machine="a", fstype="ext4", mountpoint="/"}': 50,
+    'node_filesystem_size_bytes{machine="a", fstype="ext4", mountpoint="/"}': 100,
+    'node_filesystem_avail_bytes{machine="a", fstype="tmpfs", mountpoint="/run"}': 0,
+    'node_filesystem_size_bytes{machine="a", fstype="tmpfs", mountpoint="/run"}': 100,
+    'node_filesystem_files_free{machine="a", fstype="ext4", mountpoint="/"}': 50,
+    'node_filesystem_files{machine="a", fstype="ext4", mountpoint="/"}': 100,
+    'node_filesystem_readonly{machine="a", fstype="ext4", mountpoint="/"}': 0,
+    # btrfs counts no inodes.
+    'node_filesystem_files_free{machine="a", fstype="btrfs", mountpoint="/home"}': 0,
+    'node_filesystem_files{machine="a", fstype="btrfs", mountpoint="/home"}': 0,
+    'node_filesystem_avail_bytes{machine="a", fstype="ext4", mountpoint="/mnt/image"}': 0,
+    'node_filesystem_size_bytes{machine="a", fstype="ext4", mountpoint="/mnt/image"}': 100,
+    'node_filesystem_files_free{machine="a", fstype="ext4", mountpoint="/mnt/image"}': 0,
+    'node_filesystem_files{machine="a", fstype="ext4", mountpoint="/mnt/image"}': 100,
+    'node_filesystem_readonly{machine="a", fstype="ext4", mountpoint="/mnt/image"}': 1,
+    'node_memory_MemAvailable_bytes{machine="a"}': 50,
+    'node_memory_MemTotal_bytes{machine="a"}': 100,
+}
+# What is otherwise when an alert fires; None is a figure that nobody tells any more.
+WRONG = {
+    "DaemonDoesNotAnswer": {'up{component="mesos_slave", instance="a:5051", machine="a"}': 0},
+    "NoZooKeeperLeader": {'zk_leads{machine="a"}': 0},
+    "NoMesosLeader": {'master_elected{machine="a"}': None},
+    "NoAuroraLeader": {'framework_registered{machine="b"}': 1},
+    "AgentIsNotRegistered": {'slave_registered{machine="a"}': 0},
+    # The embedded scheduler leaves out a state that no task has.
+    "ServiceKeepsCrashing": {'task_store_THROTTLED{machine="a"}': "1 stale 1 1 stale " * 4},
+    "RouteHasNoInstance": {'haproxy_backend_active_servers{machine="a", route="shop"}': 0},
+    "BackupFailed": {'scheduler_backup_failed{machine="a"}': "0x10 1x9"},
+    "TasksArePending": {'task_store_PENDING{machine="a"}': 2},
+    "ClusterIsFull": {'master_mem_percent{machine="a"}': 0.95},
+    "SchedulerHeapIsFull": {'jvm_memory_heap_mb_used{machine="a"}': 490},
+    "DiskIsFull": {'node_filesystem_avail_bytes{machine="a", fstype="ext4", mountpoint="/"}': 5},
+    "DiskHasNoInodes": {'node_filesystem_files_free{machine="a", fstype="ext4", mountpoint="/"}': 5},
+    "MemoryIsFull": {'node_memory_MemAvailable_bytes{machine="a"}': 1},
+    "CertificateExpiresSoon": {'certificate_expiry_seconds{machine="a"}': 29 * DAY},
+    "AuthorityExpiresSoon": {'authority_expiry_seconds{machine="a"}': 29 * DAY},
+}
+OTHER_CAUSES = [
+    ("AgentIsNotRegistered", {'slave_registered{machine="b"}': 1}),
+    ("CertificateExpiresSoon", {'certificate_expiry_seconds{machine="b"}': DAY}),
+    (
+        "DiskIsFull",
+        {
+            'node_filesystem_avail_bytes{machine="a", fstype="xfs", mountpoint="/mnt/data"}': 0,
+            'node_filesystem_size_bytes{machine="a", fstype="xfs", mountpoint="/mnt/data"}': 100,
+        },
+    ),
+]
+
+
+@pytest.fixture(scope="module")
+def promtool():
+    if not PROMTOOL.exists():
+        subprocess.run([ROOT / "tools/setup.sh", "test"], check=True)
+
+    def run(*arguments: object) -> subprocess.CompletedProcess:
+        return subprocess.run([PROMTOOL, *map(str, arguments)], check=False, capture_output=True, text=True)
+
+    return run
+
+
+def case(series: dict[str, float | str | None], alerts: list[str]) -> dict:
+    told = [
+        {"series": name, "values": value.strip() if isinstance(value, str) else f"{value}x20"}
+        for name, value in series.items()
+        if value is not None
+    ]
+    firing = [{"labels": f'{{alertname="{alert}"}}', "value": 1} for alert in alerts]
+    asked = {"expr": 'count by (alertname) (ALERTS{alertstate="firing"})', "eval_time": "20m", "exp_samples": firing}
+    return {"interval": "1m", "input_series": told, "promql_expr_test": [asked]}
+
+
+def test_each_alert_fires_for_its_cause_alone(promtool, tmp_path):
+    known = [rule["alert"] for group in yaml.safe_load(RULES.read_text())["groups"] for rule in group["rules"]]
+    assert known == list(WRONG)
+    cases = [
+        case(HEALTHY, []),
+        case({}, []),
+        *(case({**HEALTHY, **wrong}, [alert]) for alert, wrong in [*WRONG.items(), *OTHER_CAUSES]),
+    ]
+    (tmp_path / "cases.yml").write_text(yaml.safe_dump({"rule_files": [str(RULES)], "tests": cases}))
+    done = promtool("test", "rules", tmp_path / "cases.yml")
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+def test_every_alert_says_what_is_wrong_and_what_to_do():
+    for group in yaml.safe_load(RULES.read_text())["groups"]:
+        for rule in group["rules"]:
+            assert {*rule["annotations"]} == {"summary", "description"}, rule["alert"]

@@ -1,0 +1,99 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Debian 12's ansible-core 2.14 gets the message that it is too old, and does not crash first. tools/setup.sh installs it."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+ROOT = Path(__file__).parents[3]
+OLD = ROOT / ".cache/old-ansible"
+# Without a Python, no task can run on the machine.
+INVENTORY = """
+all:
+  vars: {aurora_cluster_packages: {directory: "{{ inventory_dir }}/packages"}}
+aurora_cluster:
+  children:
+    zookeeper:
+      hosts:
+        one: {ansible_host: 127.0.0.1, ansible_connection: local, ansible_python_interpreter: /no/python}
+"""
+
+
+@pytest.mark.ansible
+@pytest.mark.parametrize(
+    ("playbook", "callback"),
+    [("site", "aurora.cluster.brief"), *((name, "default") for name in ("site", "status"))],
+)
+def test_the_message_names_both_versions(tmp_path, playbook, callback):
+    (tmp_path / "inventory.yml").write_text(INVENTORY)
+    done = subprocess.run(
+        [
+            sys.executable,
+            OLD / "bin/ansible-playbook",
+            "-i",
+            tmp_path / "inventory.yml",
+            "--check",
+            f"aurora.cluster.{playbook}",
+        ],
+        cwd=ROOT,
+        env={**os.environ, "PYTHONPATH": str(OLD), "ANSIBLE_STDOUT_CALLBACK": callback},
+        stdin=subprocess.DEVNULL,
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    said = " ".join((done.stdout + done.stderr).split())
+    assert done.returncode != 0
+    assert "This collection requires ansible-core 2.19 or later, but found 2.14.18." in said, said
+    assert "Traceback" not in said
+    assert "Unexpected Exception" not in said
+
+
+LOAD = """
+import sys
+from ansible.cli.playbook import PlaybookCLI
+from ansible.playbook import Playbook
+cli = PlaybookCLI(["ansible-playbook", "-i", "localhost,", "any.yml"])
+cli.parse()
+loader, _inventory, variables = cli._play_prereqs()
+for path in sys.argv[1:]:
+    Playbook.load(path, variable_manager=variables, loader=loader)
+"""
+
+
+@pytest.mark.ansible
+def test_each_playbook_is_read_as_far_as_the_message():
+    """A newer keyword would end the run with a syntax error instead. Each first play has the check (test_extra_vars.py)."""
+    command = [sys.executable, "-c", LOAD, *sorted(ROOT.glob("playbooks/[a-z]*.yml"))]
+    environment = {**os.environ, "PYTHONPATH": str(OLD)}
+    done = subprocess.run(
+        command, cwd=ROOT, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False
+    )
+    assert done.returncode == 0, done.stderr
+
+
+@pytest.mark.ansible
+@pytest.mark.parametrize("entry", ["main", "configure"])
+def test_a_role_in_another_playbook_gives_the_message(tmp_path, entry):
+    (tmp_path / "inventory.yml").write_text(INVENTORY)
+    (tmp_path / "own.yml").write_text(
+        f"- {{hosts: all, gather_facts: false, tasks: [import_role: {{name: aurora.cluster.zookeeper, tasks_from: {entry}}}]}}"
+    )
+    command = [
+        sys.executable,
+        OLD / "bin/ansible-playbook",
+        "--check",
+        "-i",
+        tmp_path / "inventory.yml",
+        tmp_path / "own.yml",
+    ]
+    environment = {**os.environ, "PYTHONPATH": str(OLD)}
+    done = subprocess.run(
+        command, cwd=ROOT, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False
+    )
+    assert "requires ansible-core 2.19 or later" in " ".join((done.stdout + done.stderr).split())

@@ -1,0 +1,122 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Misspelt options of playbooks, and options that have one value for the whole run."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+import yaml
+from ansible.errors import AnsibleError
+from ansible.inventory.manager import InventoryManager
+from ansible.parsing.dataloader import DataLoader
+from ansible.template import Templar, trust_as_template
+from ansible.vars.hostvars import HostVars
+from ansible.vars.manager import VariableManager
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import load_roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.options import list_options
+
+PLAYBOOKS = Path(__file__).parents[3] / "playbooks"
+OPTIONS = list_options(load_roles())
+
+
+def set_on_agents(**variables):
+    return lambda groups: groups["mesos_slave"].update(vars=variables)
+
+
+@pytest.mark.parametrize(
+    ("name", "meant"),
+    [
+        ("update_machines_security_only", "update_machines_security"),
+        ("jobs_onyl", "jobs_only"),
+        ("job_only", "jobs_only"),
+        ("rest_data", "reset_data"),
+        ("JOBS_ONLY", "jobs_only"),
+        ("restore_only_components", "restore_components"),
+        ("reset_all_data", "reset_data"),
+        ("restore_tasks_over", "restore_over_tasks"),
+    ],
+)
+def test_a_misspelt_option_on_the_command_line_is_refused(checked, name, meant):
+    (line,) = checked(None, "-e", f"{name}=true").problems
+    assert f"{name} is not" in line
+    assert line.endswith(f"did you mean {meant}?")
+
+
+def test_a_misspelt_option_of_update_machines_is_refused_in_the_inventory(checked):
+    (line,) = checked(set_on_agents(update_machines_security_only=True)).problems
+    assert line.endswith("did you mean update_machines_security?")
+
+
+def test_a_name_that_another_role_may_own_stops_only_the_playbook_that_it_resembles(checked):
+    found = checked(set_on_agents(backup_keep_days=7, backup_user="ann", jobs_dir="x"))
+    assert found.problems == []
+    assert [line for line in found.warnings if "option" in line] == [
+        "host mesos-slave: backup_keep_days is not an option of any playbook: did you mean backup_keep?"
+    ]
+    (line,) = checked(set_on_agents(backup_keep_days=7), playbook="playbooks/backup.yml").problems
+    assert line.endswith("did you mean backup_keep?")
+
+
+def list_imports(name: str) -> set[str]:
+    plays = yaml.safe_load((PLAYBOOKS / name).read_text(encoding="utf-8"))
+    imported = [play["ansible.builtin.import_playbook"] for play in plays if "ansible.builtin.import_playbook" in play]
+    return {name}.union(*map(list_imports, imported))
+
+
+@pytest.mark.parametrize("path", sorted(PLAYBOOKS.glob("[a-z]*.yml")), ids=lambda path: path.stem)
+def test_every_playbook_checks_the_options(path):
+    imports = list_imports(path.name)
+    if path.stem in ("hosts", "hosts_controller", "verify"):  # site imports them after preflight
+        assert not re.search(rf"['\"]({'|'.join(OPTIONS)})['\"]", path.read_text(encoding="utf-8"))
+    else:
+        assert imports & {"_options.yml", "_inventory.yml", "preflight.yml", "_former.yml"}
+
+
+@pytest.fixture
+def read_on(tmp_path):
+    """Return what reads an option on one of the hosts a, b and localhost."""
+
+    def read(host, name, a=None, b=None, **of_play):
+        hosts = {one: {} if value is None else {name: value} for one, value in (("a", a), ("b", b))}
+        (tmp_path / "hosts.yml").write_text(yaml.safe_dump({"aurora_cluster": {"hosts": hosts}}))
+        loader = DataLoader()
+        inventory = InventoryManager(loader=loader, sources=[str(tmp_path / "hosts.yml")])
+        hostvars = HostVars(inventory, VariableManager(loader=loader, inventory=inventory), loader)
+        variables = {**hostvars.raw_get(host), "hostvars": hostvars, **of_play}
+        return Templar(loader, variables).template(trust_as_template(f"{{{{ '{name}' | aurora.cluster._read }}}}"))
+
+    return read
+
+
+@pytest.mark.parametrize("host", ["localhost", "a", "b"])
+def test_every_play_gets_the_same_value_of_an_option_for_the_run(read_on, host):
+    assert read_on(host, "backup_directory") == "backups"
+    assert read_on(host, "restart_components", b="zookeeper,") == ["zookeeper"]
+    assert read_on(host, "restore_over_tasks", a="y", b=True) is True
+    assert read_on(host, "backup_directory", a="{{ inventory_dir | length > 0 and 'here' }}") == "here"
+    assert read_on(host, "backup_keep", a=3, backup_keep=5) == 5
+    with pytest.raises(AnsibleError, match="backup_keep applies to the whole run, but it is 3 on a and 30 on b"):
+        read_on(host, "backup_keep", a=3, b=30)
+
+
+def test_members_agree_on_a_boolean_in_any_spelling(checked):
+    assert checked(set_on_agents(hosts_manage="y")).problems == []
+
+
+@pytest.mark.parametrize(
+    ("argument", "said"),
+    [
+        ('{"jobs_bind": {"old": 1.1, "version": 1.10}}', "version is 1.10, which Ansible reads as 1.1"),
+        ("{jobs_bind: {debug: yes}}", "debug is yes, which Ansible reads as true"),
+        ('{"jobs_timeout": 0300}', "jobs_timeout is 0300, which Ansible reads as 192"),
+        ("@FILE", "version is 1.10, which Ansible reads as 1.1"),
+        ('{"jobs_bind": {"version": "1.10", "share": 1.5, "debug": true}, "jobs_timeout": 300}', ""),
+    ],
+)
+def test_a_number_that_json_changed_is_refused(checked, tmp_path, argument, said):
+    file = tmp_path / "values.json"
+    file.write_text('{\n\t"jobs_bind": {"version": 1.10}\n}')
+    problems = checked(None, "-e", argument.replace("FILE", str(file))).problems
+    assert [said in line for line in problems] == [True] * bool(said), problems

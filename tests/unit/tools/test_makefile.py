@@ -1,0 +1,170 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The targets of the Makefile work wherever the checkout is, or say what they need."""
+
+from __future__ import annotations
+
+import os
+import re
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+
+ROOT = Path(__file__).parents[3]
+RECIPES = re.split(r"\n(?=[a-z-]+:)", (ROOT / "Makefile").read_text(encoding="utf-8"))
+PLAYING = [recipe.partition(":")[0] for recipe in RECIPES if re.search(r"^\t@?\$\(PLAY\)", recipe, re.MULTILINE)]
+
+
+def make(directory: Path, target: str, play: str, **environment: str) -> str:
+    """Run a target in a directory with another program in place of ansible-playbook, and nothing that it needs."""
+    clean = {name: value for name, value in os.environ.items() if name not in ("ANSIBLE_CONFIG", "MAKEFLAGS")}
+    without = [f"--assume-old={name}" for name in ("tools", "test-tools", "packages")]
+    command = ["make", "--silent", f"--file={ROOT / 'Makefile'}", *without, target, f"PLAY={play}", "USER_ID=0"]
+    done = subprocess.run(
+        command, cwd=directory, env={**clean, **environment}, check=True, capture_output=True, text=True
+    )
+    return done.stdout
+
+
+def test_the_targets_were_found():
+    assert {"up", "plan", "status", "down", "cloud-up"} <= set(PLAYING)
+
+
+@pytest.mark.parametrize("target", PLAYING)
+def test_a_target_names_the_configuration(tmp_path, target):
+    said = make(tmp_path, target, "printenv ANSIBLE_CONFIG; exit;")
+    assert {word for word in said.split() if word.endswith(".cfg")} == {f"{tmp_path}/ansible.cfg"}
+    said = make(tmp_path, target, "printenv ANSIBLE_CONFIG; exit;", ANSIBLE_CONFIG="/etc/mine.cfg")
+    assert {word for word in said.split() if word.endswith(".cfg")} == {"/etc/mine.cfg"}
+
+
+def test_settings_for_other_projects_do_not_hide_the_checkout(tmp_path):
+    play = "env | grep -e ^CDPATH -e ^ANSIBLE_COLLECTIONS_PATH; exit;"
+    said = make(tmp_path, "plan", play, CDPATH="/src", ANSIBLE_COLLECTIONS_PATH="/mine")
+    assert said == f"ANSIBLE_COLLECTIONS_PATH={tmp_path}/collections:/mine\n"
+
+
+def test_it_is_read_where_everybody_can_write(tmp_path):
+    (tmp_path / "ansible.cfg").write_text("[defaults]\nforks = 17\n", encoding="utf-8")
+    tmp_path.chmod(0o777)
+    assert "= 17" in make(tmp_path, "plan", "ansible-config dump --only-changed; exit;")
+
+
+@pytest.mark.parametrize("target", ["up", "plan", "status", "ssh", "down", "test", "molecule", "long-fresh"])
+def test_a_user_is_sent_to_sudo_before_anything_runs(tmp_path, target):
+    command = ["make", f"--file={ROOT / 'Makefile'}", target, "AURORA=0.25.0", "USER_ID=1000"]
+    environment = {"PATH": os.environ["PATH"], "CLUSTER": "blue"}
+    done = subprocess.run(command, cwd=tmp_path, env=environment, check=False, capture_output=True, text=True)
+    assert f"Run: sudo make {target} AURORA=0.25.0 CLUSTER=blue." in done.stderr
+    assert (done.returncode, done.stdout, list(tmp_path.iterdir())) == (2, "", [])
+
+
+@pytest.mark.skipif(os.geteuid() != 0, reason="only root can give files to another user")
+@pytest.mark.parametrize(("end", "status"), [("true", 0), ("false", 2), ("kill -INT 0", -2)])
+def test_the_checkout_stays_the_users(tmp_path, end, status):
+    checkout = tmp_path / "checkout"
+    checkout.mkdir()
+    os.chown(checkout, 1234, 1234)
+    (tmp_path / "outside").touch()
+    play = f"mkdir -p .cache/venv; ln -s ../../outside .cache/link; touch new; {end}; exit;"
+    command = ["make", f"--file={ROOT / 'Makefile'}", "--assume-old=tools", "plan", f"PLAY={play}"]
+    command[:0] = ["env", "--default-signal=INT"]  # tests that run in the background ignore Ctrl-C
+    done = subprocess.run(command, cwd=checkout, env={"PATH": os.environ["PATH"]}, check=False, start_new_session=True)
+    assert done.returncode == status
+    assert [path.lstat().st_uid for path in checkout.rglob("*")] == [1234] * 4
+    assert (tmp_path / "outside").stat().st_uid == 0
+
+
+def run_tool(directory: Path, command: list[str], programs: dict[str, str], **environment: str):
+    """Run a copy of a script in tools/ on a computer with these shell scripts, and otherwise only basic programs."""
+    shutil.copytree(ROOT / "tools", directory / "tools")
+    (directory / "roles").symlink_to(ROOT / "roles")
+    path = directory / "bin"
+    path.mkdir()
+    for name, script in programs.items():
+        (path / name).write_text(f"#!/bin/sh\n{script}\n")
+        (path / name).chmod(0o755)
+    for name in ("bash", "dirname", "grep", "ln", "mkdir", "readlink", "sed", "uname", "xargs", "echo"):
+        if name not in programs:
+            (path / name).symlink_to(shutil.which(name))
+    environment |= {"PATH": str(path), "HOME": str(directory)}
+    return subprocess.run(command, cwd=directory, env=environment, check=False, capture_output=True, text=True)
+
+
+APT = {
+    "id": "echo 0",
+    "dpkg-query": "echo 'installed other python3-apt (= 1), binutils '; echo 'config-files g++ '",
+    "apt-get": """case "$*" in *--simulate*mmdebstrap* | *--simulate*g++* | *--simulate*binutils*) false ;;
+        *--simulate*) ;; *) echo "$1" >>asked ;; esac""",
+}
+
+
+@pytest.mark.parametrize(
+    ("programs", "reason"),
+    [
+        ({}, "needs a system with apt"),
+        ({**APT, "uname": "echo Linux aarch64"}, "machines need Linux on amd64"),
+        (APT, "apt cannot install g++ mmdebstrap from"),
+    ],
+)
+def test_up_names_the_container_before_it_installs(tmp_path, programs, reason):
+    done = run_tool(tmp_path, ["tools/setup.sh", "up"], programs)
+    assert (done.returncode, done.stdout) == (1, "")
+    assert reason in done.stderr
+    assert "tools/container.sh up" in done.stderr
+    assert not (tmp_path / "asked").exists() or (tmp_path / "asked").read_text() == "update\n"
+
+
+def test_setup_waits_for_the_lock_and_passes_a_broken_source(tmp_path):
+    apt = """case "$*" in *--simulate*) test -e lists; exit ;; esac
+        test -e "tried-$1" || { : >"tried-$1"; echo 'E: Could not get lock /var/lib/apt/lists/lock'; exit 100; }
+        test "$1" = install || { : >lists; echo 'E: The repository cdrom does not have a Release file'; exit 100; }
+        : >installed"""
+    done = run_tool(tmp_path, ["tools/setup.sh"], {**APT, "apt-get": apt, "sleep": "true", "python3": "true"})
+    assert (tmp_path / "installed").exists(), done.stderr
+    assert done.stdout.count("another program uses apt") == 2
+    assert "The repository cdrom" in done.stderr
+
+
+@pytest.mark.parametrize("variable", ["LANG", "LC_TIME", "LC_ALL"])
+def test_ansible_starts_with_a_locale_that_is_missing(tmp_path, variable):
+    assert "ansible [core" in make(tmp_path, "plan", "ansible --version; exit;", **{variable: "xx_YY.UTF-8"})
+
+
+@pytest.mark.skipif(os.geteuid() != 0, reason="only root can give files to another user")
+def test_sudo_works_in_a_path_with_a_space(tmp_path):
+    checkout = tmp_path / "My Projects"
+    checkout.mkdir()
+    for name in ("Makefile", "tools"):
+        (checkout / name).symlink_to(ROOT / name)
+    os.chown(checkout, 1234, 1234)
+    command = ["make", "--assume-old=tools", "plan", "PLAY=touch new; exit;"]
+    subprocess.run(command, cwd=checkout, env={"PATH": os.environ["PATH"]}, check=True)
+    assert (checkout / "new").stat().st_uid == 1234
+
+
+@pytest.mark.parametrize("ci", ["", "true"])
+@pytest.mark.parametrize("missing", ["", "3.9", "3.13"])
+def test_what_is_left_out_is_named_and_fails_ci(tmp_path, missing, ci):
+    programs = {f"python{version}": "true" for version in ("3.8", "3.9", "3.10", "3.12", "3.13") if version != missing}
+    done = run_tool(tmp_path, ["tools/left_out.sh"], programs, CI=ci)
+    assert done.returncode == bool(missing and ci)
+    assert f"has no Python {missing}\n" in done.stdout if missing else done.stdout == ""
+    assert ("older ansible-core" in done.stdout) == (missing == "3.13")
+
+
+@pytest.mark.parametrize("left_out", ["", "no Python 3.8"])
+def test_only_a_complete_run_counts_for_a_release(tmp_path, left_out):
+    for directory in ("tools", ".cache/venv/bin"):
+        (tmp_path / directory).mkdir(parents=True)
+    programs = {
+        "tools/stages.sh": "true",
+        "tools/left_out.sh": f"printf '{left_out}'",
+        ".cache/venv/bin/git": '[ "$1" = status ] || echo tree',
+    }
+    for name, script in programs.items():
+        (tmp_path / name).write_text(f"#!/bin/sh\n{script}\n")
+        (tmp_path / name).chmod(0o755)
+    make(tmp_path, "test", "false")
+    assert (tmp_path / ".cache/tested").exists() == (not left_out)
