@@ -55,7 +55,7 @@
       ansible.builtin.set_fact:
         __aurora_cluster_plan: "{{ hostvars | aurora.cluster.cluster_plan(groups, ansible_play_hosts, __components,
           dict(__components | product(['requested'])) if restart | default(false) else {}, operation | default(''),
-          'resize_gone' | aurora.cluster._read) }}"
+          operation | default('') == 'resize' and 'resize_gone' | aurora.cluster._read) }}"
         __aurora_cluster_planned: "{{ now().timestamp() }}"
       run_once: true
 

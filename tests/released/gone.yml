@@ -3,7 +3,7 @@
 # promise. Only what the release itself called internal, or what never had a meaning, may stand here.
 "common *": &internal 0.1.0 said of this role that playbooks need not use it; it is called _common now
 common_*: *internal
-# [dfl] is a dict, a float or a list. [bdf] is a bool, a dict or a float.
+# Only the playbooks that read an option refuse these values. [dfl] is a dict, a float or a list. [bdf] is a bool, a dict or a float.
 "aurora_cluster_take_over is [dfl]*": &switch the spec said raw, but only true and false had a meaning
 "import_partly is [dfl]*": *switch
 "jobs_detailed_exitcode is [dfl]*": *switch
@@ -19,7 +19,6 @@ common_*: *internal
 "jobs_from is [bdf]*": *names
 "jobs_only is [bdf]*": *names
 "jobs_remove is [bdf]*": *names
-"machines is [bdf]*": *names
 "restore_components is [bdf]*": *names
 "restart_components is [bdf]*": *names
 "update_machines_only is [bdf]*": *names

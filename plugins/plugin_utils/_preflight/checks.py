@@ -21,6 +21,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.inventor
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.job_roles import check_job_roles
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.names import check_left_out, check_named
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.options import list_unused_options
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.receivers import check_receivers
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.sources import (
@@ -43,6 +44,10 @@ def inventory_problems(hostvars, groups, chosen):
     meant = misspelt_groups(groups)
     groups.update({wanted: groups[name] for name, wanted in meant.items()})
     hosts, names = plain_hosts(hostvars, groups, known)
+    unused = list_unused_options(known)
+    hosts = {
+        host: {name: value for name, value in found.items() if name not in unused} for host, found in hosts.items()
+    }
     problems, warnings = Problems(hosts), Problems(hosts)
     for text in tag_problems():
         problems.add(text)

@@ -13,15 +13,22 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import find_problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import load_roles
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.options import list_options
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.options import (
+    check_option_name,
+    find_meant,
+    list_options,
+    list_unused_options,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.run import list_running_playbooks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.variables import check_names
+from ansible_collections.aurora.cluster.plugins.plugin_utils._warnings import warn
 
 
 def find_option_problems(hostvars: Any, groups: Mapping[str, list[str]]) -> list[str]:
-    """The filter _option_problems: return a line for each misspelt variable, and for each invalid option of a playbook."""
+    """The filter _option_problems: return a line for each misspelt variable, and for each invalid option of this run's playbooks."""
     known, hosts = load_roles(), cluster_hosts(groups) or ["localhost"]
-    options, problems, names = set(list_options(known)), Problems(hosts), {}
+    options, problems, names = set(list_options(known)) - list_unused_options(known), Problems(hosts), {}
     options.update(f"mesos_slave_drain_{key}" for key in CAREFUL)  # the options of drain and remove
     for host in hosts:
         names[host] = [name for name in hostvars.raw_get(host) if not name.startswith("ansible_")]
@@ -29,5 +36,10 @@ def find_option_problems(hostvars: Any, groups: Mapping[str, list[str]]) -> list
         for name, value in plain_variables(hostvars[host], given).items() if given else ():
             for problem in () if isinstance(value, Unresolved) else find_problems(name, value, known):
                 problems.add(problem, host)
-    check_names(names, known, problems, Problems(hosts))  # only preflight shows the warnings
+    check_names(names, known, problems, Problems(hosts))
+    if "preflight" not in list_running_playbooks():  # which shows all warnings
+        for name in sorted(set().union(*names.values()) - known.options.keys()):
+            meant = find_meant(name, known)
+            if meant in options and (warning := check_option_name(name, known, meant)[1]):
+                warn(warning)
     return list(problems.lines())

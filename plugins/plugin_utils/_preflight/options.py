@@ -1,17 +1,26 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The playbooks' options, such as jobs_only, and the names that are probably meant as one of them."""
+"""The playbooks' options, such as jobs_only: which playbooks read them, and the names that are probably meant as one of them."""
 
 from __future__ import annotations
 
 import functools
 from pathlib import Path
 
-from ansible import context
 from ansible.parsing.dataloader import DataLoader
 from ansible.utils.vars import load_extra_vars
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import COLLECTION, Known
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import misspelt, slips
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.run import list_running_playbooks
+
+# The playbooks that read an option, where the beginning of its name does not say that.
+USERS = {
+    "backup_directory": ("backup_schedule", "_save", "_state"),
+    "backup_keep": ("backup_schedule", "_save"),
+    "backup_schedule": ("backup_schedule",),
+    "import_timeout": ("import_jobs", "replace_scheduler"),
+    "machines": ("drain", "undrain", "remove"),
+}
 
 
 @functools.cache
@@ -37,7 +46,7 @@ def list_options(known: Known) -> list[str]:
     return [name for name in own if find_prefix(name) or name == "machines"]
 
 
-def _find_meant(name: str, known: Known) -> str | None:
+def find_meant(name: str, known: Known) -> str | None:
     """Return the option that differs from a name only by a typo, by case, by hyphens, by one more word, or by the order of words."""
     tidy = name.lower().replace("-", "_")
     options = list_options(known)
@@ -55,20 +64,25 @@ def _find_meant(name: str, known: Known) -> str | None:
     return misspelt(tidy, options, prefix) or min(similar, key=lambda option: not tidy.startswith(option), default=None)
 
 
-def _is_meant_for_this_run(name: str) -> bool:
-    """Tell whether a name cannot be for somebody else's role, which may well have variables such as backup_keep_days."""
-    prefix = find_prefix(name.lower().replace("-", "_"))
-    called = [Path(path).name.removesuffix(".yml").rpartition(".")[2] for path in context.CLIARGS.get("args") or ()]
-    return (
-        prefix.count("_") > 1
-        or any(prefix and f"{stem}_".startswith(prefix) for stem in called)
-        or name in load_extra_vars(DataLoader())
-    )
+def list_users(option: str) -> tuple[str, ...]:
+    """Return the playbooks that read an option."""
+    return USERS.get(option) or tuple(stem for stem in _list_playbooks() if f"{stem}_".startswith(find_prefix(option)))
 
 
-def check_option_name(name: str, known: Known) -> tuple[str | None, str | None]:
-    """Return (problem, warning) for an unknown name that resembles an option of a playbook."""
-    if not (meant := _find_meant(name, known)):
+def list_unused_options(known: Known) -> set[str]:
+    """Return the options that no playbook of this run reads. A variable with such a name may belong to somebody else's role."""
+    running = list_running_playbooks()
+    return {option for option in list_options(known) if running.isdisjoint(list_users(option))}
+
+
+def check_option_name(name: str, known: Known, meant: str | None = None) -> tuple[str | None, str | None]:
+    """Return (problem, warning) for an unknown name that resembles an option of a playbook, such as `meant`.
+
+    An inventory also serves other roles, which may well have variables such as backup_keep_days.
+    """
+    if not (meant := meant or find_meant(name, known)):
         return None, None
     text = f"{name} is not an option of any playbook: did you mean {meant}?"
-    return (text, None) if _is_meant_for_this_run(name) else (None, text)
+    if name in load_extra_vars(DataLoader()) and meant not in list_unused_options(known):
+        return text, None
+    return None, text

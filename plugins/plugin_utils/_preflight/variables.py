@@ -16,7 +16,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolv
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import did_you_mean, misspelt
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.written import spellings
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import scheduler_flags
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.options import check_option_name
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.options import check_option_name, list_options
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.passed_over import (
     check_passed_over,
     check_reconfiguration,
@@ -81,6 +81,8 @@ def name_problem(name, known):
     if twin != name and twin in known.options:
         return f"{name} is not used by any role: rename it to {twin}", None
     meant = misspelt(name, known.options, f"{role.name}_" if role else "")
+    if meant in list_options(known) and not role and len(name) >= LONG_NAME:
+        return check_option_name(name, known, meant)
     if meant and (role or len(name) >= LONG_NAME):
         owner = f"a variable of the {role.name} role" if role else "a variable of this collection"
         return f"{name} is not {owner}: did you mean {meant}?", None

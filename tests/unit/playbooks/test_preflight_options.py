@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 import yaml
+from ansible import context
 from ansible.errors import AnsibleError
 from ansible.inventory.manager import InventoryManager
 from ansible.parsing.dataloader import DataLoader
@@ -15,7 +16,8 @@ from ansible.template import Templar, trust_as_template
 from ansible.vars.hostvars import HostVars
 from ansible.vars.manager import VariableManager
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import load_roles
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.options import list_options
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import option_problems
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.options import list_options, list_users
 
 PLAYBOOKS = Path(__file__).parents[3] / "playbooks"
 OPTIONS = list_options(load_roles())
@@ -32,31 +34,59 @@ def set_on_agents(**variables):
         ("jobs_onyl", "jobs_only"),
         ("job_only", "jobs_only"),
         ("rest_data", "reset_data"),
+        ("backup_keep_days", "backup_keep"),
+        ("restore_component", "restore_components"),
         ("JOBS_ONLY", "jobs_only"),
         ("restore_only_components", "restore_components"),
         ("reset_all_data", "reset_data"),
         ("restore_tasks_over", "restore_over_tasks"),
     ],
 )
-def test_a_misspelt_option_on_the_command_line_is_refused(checked, name, meant):
-    (line,) = checked(None, "-e", f"{name}=true").problems
+def test_a_misspelt_option_is_refused_on_the_command_line_and_a_warning_in_the_inventory(checked, name, meant):
+    playbook = f"playbooks/{list_users(meant)[0]}.yml"
+    (line,) = checked(None, "-e", f"{name}=true", playbook=playbook).problems
     assert f"{name} is not" in line
     assert line.endswith(f"did you mean {meant}?")
-
-
-def test_a_misspelt_option_of_update_machines_is_refused_in_the_inventory(checked):
-    (line,) = checked(set_on_agents(update_machines_security_only=True)).problems
-    assert line.endswith("did you mean update_machines_security?")
-
-
-def test_a_name_that_another_role_may_own_stops_only_the_playbook_that_it_resembles(checked):
-    found = checked(set_on_agents(backup_keep_days=7, backup_user="ann", jobs_dir="x"))
+    found = checked(set_on_agents(**{name: True}), playbook=playbook)
     assert found.problems == []
-    assert [line for line in found.warnings if "option" in line] == [
-        "host mesos-slave: backup_keep_days is not an option of any playbook: did you mean backup_keep?"
-    ]
-    (line,) = checked(set_on_agents(backup_keep_days=7), playbook="playbooks/backup.yml").problems
-    assert line.endswith("did you mean backup_keep?")
+    assert f"host mesos-slave: {name} is not an option of any playbook: did you mean {meant}?" in found.warnings
+
+
+def test_a_playbook_without_preflight_warns_of_names_like_its_own_options(monkeypatch):
+    warnings = []
+    monkeypatch.setattr(option_problems, "warn", warnings.append)
+    monkeypatch.setattr(context, "CLIARGS", {"args": ["aurora.cluster.backup"]})
+    loader = DataLoader()
+    inventory = InventoryManager(loader=loader, sources=["a,"])
+    for name, value in {"backup_keep_days": 30, "jobs_onyl": "x", "machines": {"a": 1}}.items():
+        inventory.get_host("a").set_variable(name, value)
+    hostvars = HostVars(inventory, VariableManager(loader=loader, inventory=inventory), loader)
+    assert option_problems.find_option_problems(hostvars, {"aurora_cluster": ["a"]}) == []
+    assert warnings == ["backup_keep_days is not an option of any playbook: did you mean backup_keep?"]
+
+
+@pytest.mark.parametrize("value", [{"a": {"rack": 1}}, True, 1.5, "{{ ansible_facts.of_another_role }}"])
+def test_an_option_is_checked_only_by_the_playbooks_that_use_it(checked, value):
+    change = set_on_agents(machines=value, jobs_timeout="5 minutes", backup_schedule={"hour": 3})
+    for playbook in ("aurora.cluster.site", "playbooks/backup.yml"):
+        assert checked(change, playbook=playbook).problems == []
+    (line,) = checked(change, playbook="aurora.cluster.drain").problems
+    assert "machines" in line
+
+
+def test_the_imports_of_a_user_s_playbook_count(checked, tmp_path):
+    (tmp_path / "own.yml").write_text("# - import_playbook: aurora.cluster.drain\n- import_playbook: 'reset.yml'\n")
+    (tmp_path / "reset.yml").write_text("- {ansible.builtin.import_playbook: aurora.cluster.upgrade}\n")
+    change = set_on_agents(machines={"a": 1}, reset_data="ja", backup_keep="all")
+    (line,) = checked(change, playbook=str(tmp_path / "own.yml")).problems
+    assert "backup_keep: must be" in line
+
+
+@pytest.mark.parametrize("option", OPTIONS)
+def test_each_playbook_that_reads_an_option_is_known_to_use_it(option):
+    readers = {path.stem for path in PLAYBOOKS.glob("*.yml") if f"'{option}'" in path.read_text(encoding="utf-8")}
+    assert list_users(option)
+    assert readers - {"_look"} <= {*list_users(option)}  # _look reads resize_gone only in a resize
 
 
 def list_imports(name: str) -> set[str]:
@@ -118,5 +148,5 @@ def test_members_agree_on_a_boolean_in_any_spelling(checked):
 def test_a_number_that_json_changed_is_refused(checked, tmp_path, argument, said):
     file = tmp_path / "values.json"
     file.write_text('{\n\t"jobs_bind": {"version": 1.10}\n}')
-    problems = checked(None, "-e", argument.replace("FILE", str(file))).problems
+    problems = checked(None, "-e", argument.replace("FILE", str(file)), playbook="playbooks/jobs.yml").problems
     assert [said in line for line in problems] == [True] * bool(said), problems

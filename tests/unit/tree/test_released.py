@@ -23,7 +23,10 @@ GONE = yaml.safe_load((ROOT / "tests/released/gone.yml").read_text("utf-8")) or 
 @pytest.fixture(scope="module")
 def now():
     command = [sys.executable, "tools/record_release.py", "--print"]
-    return json.loads(subprocess.run(command, cwd=ROOT, check=True, stdout=subprocess.PIPE).stdout)
+    offered = json.loads(subprocess.run(command, cwd=ROOT, check=True, stdout=subprocess.PIPE).stdout)
+    # In an inventory, this may be another role's variable, of any type: test_preflight_options.py.
+    offered["variables"] += [f"machines is {kind}" for kind in ("bool", "dict", "float")]
+    return offered
 
 
 def within(text, texts):

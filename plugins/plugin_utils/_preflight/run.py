@@ -1,0 +1,39 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Which of the collection's playbooks belong to this run: those on the command line, and all that they import."""
+
+from __future__ import annotations
+
+import functools
+import os
+import re
+from pathlib import Path
+
+from ansible import context
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import COLLECTION
+
+PLAYBOOKS = Path(COLLECTION, "playbooks").resolve()
+IMPORT = re.compile(r"""^[^#\n]*\bimport_playbook["']?:\s*["']?([^\s"',}]+)""", re.MULTILINE)
+
+
+def _locate(name: str, directory: Path) -> Path:
+    if name.startswith("aurora.cluster."):
+        return PLAYBOOKS / f"{name.removesuffix('.yml').rpartition('.')[2]}.yml"
+    return Path(os.path.realpath(directory / os.path.expanduser(name)))
+
+
+@functools.cache
+def _follow_imports(called: tuple[str, ...]) -> frozenset[str]:
+    waiting, found = [_locate(name, Path()) for name in called], set()
+    while waiting:
+        file = waiting.pop()
+        if file not in found and os.path.isfile(file):
+            found.add(file)
+            text = file.read_text(encoding="utf-8", errors="replace")
+            waiting += [_locate(name, file.parent) for name in IMPORT.findall(text)]
+    return frozenset(file.stem for file in found if file.parent == PLAYBOOKS)
+
+
+def list_running_playbooks() -> frozenset[str]:
+    """Return the names of the playbooks. An import by a template is not followed; that playbook checks an option when it reads the option."""
+    return _follow_imports(tuple(context.CLIARGS.get("args") or ()))
