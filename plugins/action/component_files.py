@@ -6,7 +6,26 @@ from __future__ import annotations
 
 from typing import Any
 
+from ansible_collections.aurora.cluster.plugins.module_utils._look.certificates import DIRECTORY, is_certificate_file
+from ansible_collections.aurora.cluster.plugins.module_utils._new_address import names_address
+from ansible_collections.aurora.cluster.plugins.plugin_utils._component import Component, Files, packed
 from ansible_collections.aurora.cluster.plugins.plugin_utils._component_action import ComponentAction
+
+AUTHORITY = f"{DIRECTORY}/ca.crt"
+
+
+def list_files_with_address(component: Component, seen: dict[str, Any]) -> Files:
+    """Return the daemons' files that have changed and that name the machine's address, each with that address."""
+    address = component.about["ask"]["address"]
+    # Peers would reject a certificate of another authority than the deployed one.
+    trusted = AUTHORITY in component.own_files and seen["differs"].get(AUTHORITY) not in ("content", "missing")
+    found = {}
+    for unit, files in component.files.items():
+        for path, file in files.items():
+            changed = seen["daemons"][unit]["differs"].get(path) == "content"
+            if changed and (trusted or not is_certificate_file(path)) and names_address(str(file["content"]), address):
+                found[path] = {**file, "address": address}
+    return found
 
 
 class ActionModule(ComponentAction):
@@ -24,7 +43,11 @@ class ActionModule(ComponentAction):
             if answer.get("failed"):
                 return answer
             facts = answer["ansible_facts"]
-        if options.get("state") != "absent":
+        if options.get("address_only"):
+            if not (files := list_files_with_address(component, facts[fact])):
+                return {"changed": False, "written": []}
+            there: dict[str, Any] = {"files": packed(files)}
+        elif options.get("state") != "absent":
             there = component.to_write(facts[fact])
         else:
             there = {"claim": component.claim()} if "paths" in options else component.to_remove(facts[fact])

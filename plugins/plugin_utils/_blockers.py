@@ -1,13 +1,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Find what blocks a component on a machine: settings that would be lost, a missing program, or a conflicting service."""
+"""Find what blocks a component on a machine: settings that would be lost, a missing program, a conflicting service, or a certificate that is not valid now."""
 
 from __future__ import annotations
 
+import datetime
 import hashlib
 from collections.abc import Mapping
 from pathlib import PurePath
 from typing import Any
+
+from ansible_collections.aurora.cluster.plugins.module_utils._look.certificates import is_certificate_file
+from ansible_collections.aurora.cluster.plugins.plugin_utils import _certificates
 
 # The default content of the files that the start wrapper of Apache's Mesos packages reads, by file name.
 PACKAGED = {"work_dir": "/var/lib/mesos", "quorum": "1", "zk": "zk://localhost:2181/mesos"}
@@ -50,3 +54,37 @@ def find_blockers(about: Mapping[str, Any], seen: Mapping[str, Any]) -> list[str
     if about.get("wrapper") and (lost := lost_settings(about["component"], about["wrapper"], seen["foreign"])):
         found.append(lost)
     return found
+
+
+def _describe_invalid_time(content: object, now: datetime.datetime, replaces: bool) -> str:
+    """An expired certificate that replaces nothing must not block the repair of a machine."""
+    try:
+        certificate = _certificates.certificates(str(content).encode(errors="surrogateescape"))[0]
+    except ValueError:  # a file that the user brought may hold only a key
+        return ""
+    if replaces and certificate.not_valid_after_utc < now:
+        return f"expired on {certificate.not_valid_after_utc:%F}"
+    return _certificates.describe_early(certificate, now)
+
+
+def find_untimely_certificates(
+    files: Mapping[str, Mapping[str, Any]], seen: Mapping[str, Any], clock_offset: float
+) -> list[str]:
+    """Return an error for each certificate that a run would write, and that is not valid on the machine's clock.
+
+    files: those of the component's daemons. clock_offset: seconds that the machine is ahead of the controller.
+    """
+    now = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=clock_offset)
+    found = {}
+    for daemon in seen["daemons"].values():
+        for path, difference in daemon["differs"].items():
+            if difference not in ("content", "missing") or not is_certificate_file(path):
+                continue
+            # On a running balancer, a further certificate takes its name from the default certificate.
+            replaces = difference == "content" or daemon["active"]
+            if invalid := _describe_invalid_time(files[path]["content"], now, replaces):
+                found[path] = (
+                    f"the new certificate for {path} {invalid}, and the machine's clock shows {now:%F %R} UTC: "
+                    "provide a certificate that is valid now, or correct the clocks of the controller and the machine"
+                )
+    return list(found.values())

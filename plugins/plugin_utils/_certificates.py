@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import datetime
 import functools
 import re
 from collections.abc import Callable
@@ -20,6 +21,8 @@ except ImportError:  # ansible-core depends on it; ansible-test imports plugins 
 BLOCK = re.compile(r"-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \1-----", re.DOTALL)
 GLUED = re.compile(r"-----END [A-Z0-9 ]+----------BEGIN ")
 CERTIFICATE, KEY = "CERTIFICATE", "PRIVATE KEY"
+# How far the clock of whoever issued a certificate may be ahead.
+CLOCK_SLACK = datetime.timedelta(minutes=5)
 # As each program of a cluster reads it, ZooKeeper too, which knows no other form of keys and no blanks at line ends.
 USUAL = r"^-----BEGIN %s-----\n(?:[A-Za-z0-9+/=]{1,76}\n)+-----END %s-----$"
 # What Windows exports besides DER: how it begins, what it is called, and what makes PEM of it.
@@ -106,6 +109,12 @@ def key(data: bytes) -> PrivateKeyTypes:
         raise ValueError(
             "the daemons cannot use a passphrase-protected key. Remove the passphrase with: openssl pkey -in FILE -out NEW && mv NEW FILE"
         ) from None
+
+
+def describe_early(certificate: x509.Certificate, now: datetime.datetime) -> str:
+    """Return "is not valid before DATE" if a certificate's time has not begun, else ""."""
+    begin = certificate.not_valid_before_utc
+    return f"is not valid before {begin:%F %R} UTC" if begin > now + CLOCK_SLACK else ""
 
 
 def has_key(data: bytes) -> bool:

@@ -8,7 +8,7 @@ from typing import Any
 
 from ansible.utils.display import Display
 from ansible_collections.aurora.cluster.plugins.module_utils._renamed import tell
-from ansible_collections.aurora.cluster.plugins.plugin_utils._blockers import find_blockers
+from ansible_collections.aurora.cluster.plugins.plugin_utils._blockers import find_blockers, find_untimely_certificates
 from ansible_collections.aurora.cluster.plugins.plugin_utils._component import Component
 from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Action
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
@@ -77,5 +77,8 @@ class ComponentAction(Action):
         if component:
             for seen in component_looks(answer):
                 seen["wanted"] = component.wanted()
+                files = {path: file for files in component.files.values() for path, file in files.items()}
+                clock_offset = task_vars.get("_common_machine", {}).get("clock_offset", 0)
                 answer["objections"] = find_blockers(component.about, seen)
+                answer["objections"] += find_untimely_certificates(files, seen, clock_offset)
         return answer

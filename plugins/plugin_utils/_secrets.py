@@ -198,6 +198,8 @@ class Secrets:
                 found.verify_directly_issued_by(authority)
         except (TypeError, ValueError, InvalidSignature):  # the first for a key of another kind
             return f"contains {host}.crt, which was not signed by ca.crt"
+        if early := _certificates.describe_early(found, _now()):
+            return f"contains {host}.crt, which {early}: wait until then, or correct the controller's clock"
         if days and found.not_valid_after_utc - found.not_valid_before_utc == datetime.timedelta(days=HOST_DAYS):
             days = RENEW_OWN_DAYS if found.subject == _name(host[:64]) else days
         if found.not_valid_after_utc < _now() + datetime.timedelta(days=days):
@@ -250,6 +252,8 @@ class Secrets:
             return f"contains an {error}"
         if signers[0].not_valid_after_utc < _now():
             return f"contains a ca.crt that expired on {signers[0].not_valid_after_utc:%F}"
+        if early := _certificates.describe_early(signers[0], _now()):
+            return f"contains a ca.crt that {early}: replace the authority, or correct the controller's clock"
         if not _may_sign(signers[0]):
             return "contains a ca.crt that is not a CA certificate"
         above = {one.issuer for one in signers if one.subject == signers[0].subject}

@@ -14,12 +14,15 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look.unit import R
 DIRECTORY = "/etc/aurora-cluster"
 
 
+def is_certificate_file(path: str) -> bool:
+    return os.path.dirname(path) == DIRECTORY and path.endswith((".pem", ".crt"))
+
+
 def read_expiry(run: Run, paths: Iterable[str]) -> dict[str, int]:
     """Return when each of the collection's certificates among the paths expires, in seconds since 1970."""
     found = {}
     for path in paths:
-        is_certificate = os.path.dirname(path) == DIRECTORY and path.endswith((".pem", ".crt"))
-        if is_certificate and os.path.exists(path) and shutil.which("openssl"):
+        if is_certificate_file(path) and os.path.exists(path) and shutil.which("openssl"):
             status, output, _errors = run(["openssl", "x509", "-noout", "-enddate", "-in", path])
             if status == 0:
                 found[path] = ssl.cert_time_to_seconds(output.strip().partition("=")[2])

@@ -12,6 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils._look import certificates
 from ansible_collections.aurora.cluster.plugins.plugin_utils import _secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._blockers import find_untimely_certificates
 from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import PASSWORDS, Secrets
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
@@ -80,6 +81,44 @@ def test_a_certificate_is_renewed_before_its_end_and_for_another_name(copy, monk
     late = _secrets._now() + datetime.timedelta(days=_secrets.HOST_DAYS - 10)
     monkeypatch.setattr(_secrets, "_now", lambda: late)
     assert store.certificate("one", NAMES)[0] != renamed
+
+
+@pytest.mark.parametrize(("ahead", "renewed"), [({"days": 2}, True), ({"days": 1, "minutes": 2}, False)])
+def test_a_certificate_from_a_clock_that_was_ahead_is_issued_again(copy, monkeypatch, ahead, renewed):
+    store, _directory = copy
+    wrong = _secrets._now() + datetime.timedelta(**ahead)
+    with monkeypatch.context() as patch:
+        patch.setattr(_secrets, "_now", lambda: wrong)
+        before = store.certificate("two", ["two"])[0]
+    assert (store.certificate("two", ["two"])[0] != before) == renewed
+
+
+def test_an_authority_whose_time_has_not_begun_is_named(tmp_path):
+    (tmp_path / "ca.crt").write_text(signed("ca", ROOT, "ca", ROOT, AUTHORITY, begin=2))
+    (tmp_path / "ca.key").write_text(pem(ROOT))
+    assert "contains a ca.crt that is not valid before" in Secrets(str(tmp_path)).certificate_problem("one", NAMES)
+
+
+@pytest.mark.parametrize(
+    ("begin", "difference", "active", "offset", "told"),
+    [
+        (0, "content", True, 0, ""),
+        (0, "content", True, -3700, ""),
+        (0, "content", True, -2 * 86400, "is not valid before"),
+        (10, "content", True, 0, "is not valid before"),
+        (10, "missing", False, 0, "is not valid before"),
+        (-10, "content", True, 0, "expired on"),
+        (-10, "missing", True, 0, "expired on"),
+        (-10, "missing", False, 0, ""),
+        (-10, "mode", True, 0, ""),
+    ],
+)
+def test_only_a_certificate_that_is_valid_now_replaces_one(begin, difference, active, offset, told):
+    path = "/etc/aurora-cluster/cluster-balancer-_.pem"
+    files = {path: {"content": of_one("root", ROOT, begin=begin) + pem(ONE)}}
+    seen = {"daemons": {"unit": {"active": active, "differs": {path: difference, "/etc/other": "content"}}}}
+    found = find_untimely_certificates(files, seen, offset)
+    assert [f"{path} {told}" in text for text in found] == [True] * bool(told)
 
 
 @pytest.mark.parametrize(("life", "day", "renewed"), [(730, 480, False), (730, 490, True), (365, 300, False)])
@@ -231,7 +270,7 @@ def company():
         (["root"], ["one"], "not signed by ca.crt or by an intermediate CA included in one.crt"),
         (["middle"], ["one"], "contains a ca.crt issued by CN=root, but the daemons must also trust that issuer"),
         (["no authority"], ["of root"], "contains a ca.crt that is not a CA certificate"),
-        (["root"], ["later"], "other machines would not accept: certificate is not yet valid"),
+        (["root"], ["later"], "contains one.crt, which is not valid before"),
         (["root"], ["for clients"], "other machines would not accept: unsuitable certificate purpose"),
     ],
 )
