@@ -48,7 +48,7 @@ class Memory:
 
     def __init__(self):
         self.tasks = {}
-        self.tables = {"tasks": self.tasks, "hosts": {}, "updates": {}}
+        self.tables = {"tasks": self.tasks, "hosts": {}, "updates": {}, "history": {}, "crons": {}, "quotas": {}}
 
     def put(self, name, value, table="tasks"):
         self.tables[table][name] = value

@@ -96,7 +96,7 @@ def test_update_is_rolled_back_on_request_and_aborted(web):
     assert "Update another not found for job www-data/prod/web" in refusal(web.call("abortJobUpdate", key=stranger))
     for said in ([], [{"message": "The update is already ABORTED."}]):  # to who asks again, as after a lost answer
         assert web.call("abortJobUpdate", key=key)["details"] == said
-    assert statuses(web, jobKey=WEB) == ["ABORTED"]
+    assert statuses(web, jobKey=WEB) == ["ABORTED", "ROLLED_BACK"]
 
 
 def test_instances_that_an_update_ends_have_events_too(web):

@@ -72,7 +72,7 @@ def test_update_that_fails_goes_back(run, world):
     run.write(seconds=61, instances=4)
     world.fate = lambda task: "TASK_FAILED" if "61" in str(task["assignedTask"]["task"]) else "TASK_RUNNING"
     code, out, err = run("update", "start", "--wait", KEY, "jobs.aurora")
-    assert (code, "is ROLLED_BACK: more than 0 instances failed" in err) == (4, True), err
+    assert (code, "is ROLLED_BACK: instance 0 and 1 more failed: " in err) == (4, True), err
     assert out.endswith("Current state ROLLING_FORWARD\nCurrent state ROLLING_BACK\nCurrent state ROLLED_BACK\n")
     world.turns()
     after = {t["assignedTask"]["instanceId"]: t["assignedTask"]["task"] for t in world.scheduler.tasks("RUNNING")}
@@ -187,16 +187,16 @@ def test_update_watches_and_waits_for_the_batch(run, world, tmp_path):
     assert world.states() == dict.fromkeys(range(3), "RUNNING")
 
 
-def test_update_is_kept_until_the_next_one_or_as_long_as_its_job(run, world):
+def test_updates_are_kept_as_long_as_their_job(run, world):
     for seconds in (60, 61):
         run.write(seconds=seconds)
         ok(run("update", "start", "--wait", KEY, "jobs.aurora"))
-    assert len(ok(run("update", "list", KEY)).splitlines()) == 2
+    assert len(ok(run("update", "list", KEY)).splitlines()) == 3
     world.scheduler.prune()
     assert len(world.scheduler.updates.known) == 1
     world.scheduler.store.tasks.clear()
     world.scheduler.prune()
-    assert world.scheduler.updates.known == {}
+    assert ok(run("update", "list", KEY)) == ""
 
 
 @pytest.mark.parametrize(

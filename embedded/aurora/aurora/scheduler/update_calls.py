@@ -169,7 +169,7 @@ def find(scheduler: Scheduler, query: Fields) -> list[Fields]:
     statuses, first, most = query.get("updateStatuses"), query.get("offset", 0), query.get("limit", 0)
     found = [
         update
-        for update in scheduler.updates.find({})
+        for update in scheduler.updates.find({}, earlier=True)
         if all(value in (None, "", {**update, **update["job"]}[name]) for name, value in wanted.items())
         and (not statuses or update["status"] in statuses)
     ]
@@ -187,7 +187,7 @@ def get_details(scheduler: Scheduler, key: Fields | None = None, query: Fields |
     if query is not None:
         return {"getJobUpdateDetailsResult": {"detailsList": found}}
     if not found:
-        raise Refused(f"Update {key and key.get('id')} not found; only the latest update of each job is kept")
+        raise Refused(f"Update {key and key.get('id')} not found; only the last updates of each job are kept")
     return {"getJobUpdateDetailsResult": {"details": found[0]}}
 
 
@@ -239,6 +239,8 @@ def change(verb: str) -> Call:
         status, reached = found[0]["status"], {*CHANGES[verb].values()}
         if status in reached or (verb == "abort" and status not in GOING):  # somebody asks again
             return f"The update is already {status}."
+        if status not in GOING:  # which may be an earlier one, and the job's latest is not meant
+            raise Refused(f"The update of {path_of(key['job'])} is {status}, which does not let it {verb}")
         scheduler.updates.change(verb, key["job"], message)
         return None
 

@@ -1,14 +1,21 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Rolling updates, in batches, and back again when too many instances fail. The last one of each job is kept."""
+"""Rolling updates, in batches, and back again when too many instances fail.
+
+The table `updates` has the latest one of each job, by the job's path. The table `history` has the earlier ones, by their ids.
+"""
 
 import collections
 import logging
 import time
 import uuid
+from typing import Any
 
+from ..common.reasons import summarize_reason
 from ..common.states import ACTIVE, TERMINAL
 from .configs import groups, same
-from .tasks import CONFIG, KEY, MESSAGE, Refused, Updating, check_shape, path_of
+from .tasks import CONFIG, KEY, MESSAGE, Refused, Updating, check_shape, job_of, path_of
+
+Fields = dict[str, Any]
 
 log = logging.getLogger("updates")
 PAUSES = {"ROLLING_FORWARD": "ROLL_FORWARD_PAUSED", "ROLLING_BACK": "ROLL_BACK_PAUSED"}
@@ -31,10 +38,33 @@ def check(update, path):
         raise Refused("the update record has an invalid job key, status or event list")
 
 
+def check_earlier(update: Fields, name: str) -> None:
+    check_shape(update, UPDATE, "update")
+    if name != update["id"] or update["status"] not in ENDS or not update["events"]:
+        raise Refused("the update record has an invalid ID, status or event list")
+
+
+def list_failures(tasks: list[Fields], target: Fields | None, update: Fields) -> list[Fields]:
+    """Return those of an instance's tasks that the update started for this target, and that have ended by themselves."""
+    ended = [t for t in tasks if t["status"] in ("FAILED", "FINISHED") and t.get("update") == update["id"]]
+    return [task for task in ended if same(task["assignedTask"]["task"], target)]
+
+
+def explain_failures(failures: list[Fields], cluster: str) -> str:
+    """Return the first instance that has failed, its last reason, and how to read its output."""
+    instance, *more = sorted({task["assignedTask"]["instanceId"] for task in failures})
+    own = [task for task in failures if task["assignedTask"]["instanceId"] == instance]
+    last = max(own, key=lambda task: task["taskEvents"][-1]["timestamp"])
+    who = f"instance {instance} and {len(more)} more" if more else f"instance {instance}"
+    ended = "its processes have ended" if last["status"] == "FINISHED" else ""
+    reason = ended or summarize_reason(last).rstrip(". ") or "no reason was reported"
+    command = f"aurora task logs --previous --stderr {cluster}/{path_of(job_of(last))}/{instance}"
+    return f"{who} failed: {reason:.400}. See `{command}`"
+
+
 def progress(tasks, target, update, age):
     """How far an instance, which has had these tasks, is on its way to its target: a configuration, or None."""
-    ended = [t for t in tasks if t["status"] in ("FAILED", "FINISHED") and t.get("update") == update["id"]]
-    if sum(same(task["assignedTask"]["task"], target) for task in ended) > update["settings"]["max_per_shard_failures"]:
+    if len(list_failures(tasks, target, update)) > update["settings"]["max_per_shard_failures"]:
         return "failed"
     if not (active := next((task for task in tasks if task["status"] in ACTIVE), None)):
         return "waits" if target else "done"
@@ -56,11 +86,36 @@ def batch(settings, over):
 class Updates:
     def __init__(self, scheduler):
         self.scheduler, self.store, self.known = scheduler, scheduler.store, scheduler.store.tables["updates"]
+        self.history = scheduler.store.tables["history"]
 
-    def find(self, query):
-        """The updates of a role, environment or job, the youngest first."""
-        found = [u for u in self.known.values() if all(u["job"].get(part) == value for part, value in query.items())]
+    def find(self, query, earlier=False):
+        """The latest update of each job of a role or environment, or of one job, the youngest first; earlier: those before too."""
+        # One is in both tables if its successor could not be stored.
+        kept = {u["id"]: u for u in (*self.known.values(), *(reversed(self.history.values()) if earlier else ()))}
+        found = [u for u in kept.values() if all(u["job"].get(part) == value for part, value in query.items())]
         return sorted(found, key=lambda update: -update["events"][0]["timestampMs"])
+
+    def prune(self) -> None:
+        """Forget the ended updates of jobs without tasks, and those that are too old or too many."""
+        jobs = {path_of(job_of(task)) for task in self.store.tasks.values()}
+        for path, update in [*self.known.items()]:
+            if path not in jobs and update["status"] in ENDS:
+                self.store.delete(path, "updates")
+        jobs.update(self.known)
+        for name, update in [*self.history.items()]:
+            if path_of(update["job"]) not in jobs:
+                self.store.delete(name, "history")
+        self.trim_history({})
+
+    def trim_history(self, query: Fields) -> None:
+        """An active update is not counted. The latest one of a job stays however old it is."""
+        flags, younger = self.scheduler.flags, collections.Counter[str]()
+        for update in self.find(query, earlier=True):
+            path, age = path_of(update["job"]), time.time() - update["events"][0]["timestampMs"] / 1000
+            many = younger[path] >= flags.job_update_history_per_job_threshold
+            if update["id"] in self.history and (many or age > flags.job_update_history_pruning_threshold):
+                self.store.delete(update["id"], "history")
+            younger[path] += update["status"] in ENDS
 
     def refuse_during(self, key):
         update = self.known.get(path_of(key))
@@ -119,6 +174,8 @@ class Updates:
         update = {"id": str(uuid.uuid4()), "job": key, "user": user, "settings": settings, "config": config}
         update |= {"instances": touched, "remove": change["remove"], "done": [], "events": []}
         update |= {"metadata": description["metadata"]} if description.get("metadata") else {}
+        if latest := self.known.get(path_of(key)):
+            self.store.put(latest["id"], latest, "history")
         self.to(update | {"before": groups({i: old[i] for i in touched if i in old})}, "ROLLING_FORWARD", message)
         return update["id"]
 
@@ -134,6 +191,8 @@ class Updates:
                 raise
             log.error("deleting update %s because its final state could not be stored: %s", update["id"], error)
             self.store.delete(path, "updates")
+        if status in ENDS:
+            self.trim_history(update["job"])
 
     def change(self, verb, key, message=None):
         update = self.known.get(path_of(key), {"status": "unknown"})
@@ -163,7 +222,8 @@ class Updates:
             update = {**update, "done": update["done"] + found["done"]}
             self.store.put(path_of(update["job"]), update, "updates")
         if len(found["failed"]) > settings["max_total_failures"]:
-            text = f"more than {settings['max_total_failures']} instances failed"
+            failures = [task for i in found["failed"] for task in list_failures(tasks[i], targets.get(i), update)]
+            text = explain_failures(failures, self.scheduler.flags.cluster_name)
             if back or not settings["rollback_on_failure"]:
                 return self.to(update, "FAILED", text)
             return self.to({**update, "done": []}, "ROLLING_BACK", text)
