@@ -102,6 +102,17 @@ def check_depth(tree: ast.AST, name: str) -> None:
     raise make_depth_error(name, next((node.lineno for node in level if isinstance(node, ast.expr)), None))
 
 
+def check_handlers(tree: ast.AST, text: str, name: str) -> None:
+    """Refuse `except ERROR, NAME:` as Python 3.13 does. Python 3.14 reads it as two types of errors."""
+    for node in ast.walk(tree):
+        if isinstance(node, ast.ExceptHandler) and isinstance(node.type, ast.Tuple):
+            # Brackets around the text add a level only if the text has its own parentheses.
+            listed = ast.parse(f"[{ast.get_source_segment(text, node.type)}]", mode="eval").body
+            if ast.dump(next(ast.iter_child_nodes(listed))) != ast.dump(node.type):
+                place = (name, node.lineno, node.type.col_offset + 1, text.split("\n")[node.lineno - 1])
+                raise SyntaxError("multiple exception types must be parenthesized", place)
+
+
 def translate(text: str, name: str, tell: Callable[[str], None]) -> CodeType:
     try:
         tree = ast.parse(text, name)
@@ -111,10 +122,14 @@ def translate(text: str, name: str, tell: Callable[[str], None]) -> CodeType:
         try:
             text = called(text)
             ast.parse(text, name)
-        except (SyntaxError, tokenize.TokenError):
+        except SyntaxError as other:
+            # A statement `print` is read, so the mistake is the other one.
+            raise (other if "call to 'print'" in error.msg and other.filename == name else error) from None
+        except tokenize.TokenError:
             raise error from None
     tree = ast.parse(text, name)
     check_depth(tree, name)
+    check_handlers(tree, text, name)
     imports = [node for node in tree.body if isinstance(node, ast.ImportFrom) and node.module == "__future__"]
     future, new = {a.name for node in imports for a in node.names}, any(isinstance(n, NEW) for n in ast.walk(tree))
     if not (new or "unicode_literals" in future):
