@@ -22,6 +22,12 @@
       when: __file is not file
       run_once: true
 
+    - name: Check the size of the backup before it is copied
+      ansible.builtin.fail:
+        msg: Nothing has been changed. import_from ({{ __named }}) {{ __file | aurora.cluster._backup_excess }}.
+      when: __file | aurora.cluster._backup_excess | length > 0
+      run_once: true
+
     - name: Fail if the aurora_scheduler group is empty
       ansible.builtin.fail:
         msg: Nothing has been changed. Importing jobs requires a scheduler, but the aurora_scheduler group is empty.

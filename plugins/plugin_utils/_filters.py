@@ -8,6 +8,7 @@ A release has offered each name without an underscore, so that name must stay. A
 
 from __future__ import annotations
 
+from ansible_collections.aurora.cluster.plugins.module_utils._jobs import saved
 from ansible_collections.aurora.cluster.plugins.module_utils._logins import remove_logins, show_address
 from ansible_collections.aurora.cluster.plugins.plugin_utils import (
     _archives,
@@ -141,6 +142,7 @@ class FilterModule(Filters):
             "_read": reader.read_in_template,
             "_alertmanager_settings": _receivers.alertmanager_settings,
             "_receiver_secrets": _receivers.receiver_secrets,
+            "_backup_excess": saved.describe_excess,
             "_replaced_jobs": _replacement.job_plan,
             "_replacement": _replacement.begin,
             "_describe_routes": _route_summary.describe_routes,

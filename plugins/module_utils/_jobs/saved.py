@@ -12,6 +12,7 @@ import datetime
 import gzip
 import io
 import json
+import os
 import zlib
 from typing import NamedTuple
 
@@ -43,6 +44,7 @@ PACKED = {
     "gzip": (0, b"\x1f\x8b"),
 }
 LARGEST = 256 * 2**20  # bytes that gzip data may unpack to
+LARGEST_FILE = 2**30  # bytes
 
 
 class NoBackup(ValueError):
@@ -230,3 +232,24 @@ def read(data: bytes) -> Saved:
     seconds = tables.get("timestamp", 0) / 1000
     made = datetime.datetime.fromtimestamp(seconds, datetime.timezone.utc).strftime("%Y-%m-%d %H:%M UTC")
     return Saved(made if seconds else "", sorted(jobs, key=lambda job: job.path), quotas, remarks)
+
+
+def describe_excess(path: str) -> str:
+    """Say by how much a file exceeds the limit, without reading it; "" if it does not."""
+    size = os.path.getsize(path)
+    if size <= LARGEST_FILE:
+        return ""
+    return f"has {-(-size // 2**20)} MB, but the limit for a backup is {LARGEST_FILE // 2**20} MB. Create the jobs from their job files instead"
+
+
+def read_file(path: str) -> Saved:
+    """Return what is in a backup file. Raises NoBackup or OSError."""
+    if excess := describe_excess(path):
+        raise NoBackup(excess)
+    size = os.path.getsize(path)
+    try:
+        with open(path, "rb") as stream:
+            return read(stream.read(size))  # a device has the size 0, and no end
+    except MemoryError:
+        pass  # leaving this block frees what was read
+    raise NoBackup(f"has {-(-size // 2**20)} MB, and there is not enough memory to read it")

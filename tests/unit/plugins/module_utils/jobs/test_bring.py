@@ -4,6 +4,8 @@
 from __future__ import annotations
 
 import json
+import subprocess
+import sys
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils import _leader as leader
@@ -52,6 +54,27 @@ def test_what_was_to_run_comes_and_what_had_ended_does_not():
 def test_what_is_no_backup_is_told(data):
     with pytest.raises(saved.NoBackup, match="is truncated or is not an Aurora scheduler backup"):
         saved.read(data)
+
+
+@pytest.mark.parametrize(
+    ("megabytes", "said"),
+    [
+        (3072, "has 3072 MB, but the limit for a backup is 1024 MB"),
+        (1000, "has 1000 MB, and there is not enough memory"),
+    ],
+)
+def test_a_large_backup_is_refused_under_a_cap_on_memory(tmp_path, megabytes, said):
+    with open(tmp_path / "backup", "wb") as sparse:
+        sparse.truncate(megabytes * 2**20)
+    program = f"""
+import resource, sys
+sys.path[:0] = {sys.path!r}
+resource.setrlimit(resource.RLIMIT_AS, (2**29, 2**29))
+from {aurora_import.__name__} import carry
+carry({{"path": "backup"}}, only_look=True)
+"""
+    done = subprocess.run([sys.executable, "-c", program], cwd=tmp_path, capture_output=True, text=True, check=False)
+    assert f"NoBackup: {said}" in done.stderr
 
 
 def test_a_backup_that_breaks_off_is_refused_wherever_it_does():
