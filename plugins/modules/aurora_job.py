@@ -25,7 +25,8 @@ options:
         RV(differs) shows whether it does.
       - With V(updated), a job that differs from the file is also updated, by a rolling update with the C(update_config) of the file. Aurora
         updates only services.
-      - With V(restarted), the active tasks of a job are replaced, one instance after another. A job without active tasks is launched.
+      - With V(restarted), the active tasks of a job are replaced, one instance after another. If a new task ends within
+        O(watch_secs), the restart stops and the module fails. A job without active tasks is launched.
       - With V(absent), all tasks of the job are killed.
       - A job whose tasks have all ended counts as absent, so it is launched again.
     type: str
@@ -52,9 +53,14 @@ options:
       - When killing tasks, the module always waits for them to terminate.
     type: bool
     default: true
+  watch_secs:
+    description: With O(state=restarted), the seconds that each new task must keep running before the next instance is restarted.
+    type: int
+    default: 30
+    version_added: 1.1.0
   timeout:
     description:
-      - The time limit in seconds for the whole module. After that, it fails.
+      - The time limit in seconds for the whole module. After that, it fails. The time that a restart watches its tasks does not count.
       - Changes that have begun continue in the cluster. Only a restart stops, because the client controls it.
     type: int
     default: 300
@@ -74,7 +80,7 @@ attributes:
   platform:
     platforms: posix
 notes:
-  - A job with a C(cron_schedule) is refused. Use C(aurora cron schedule), which needs the upstream scheduler.
+  - A job with a C(cron_schedule) is refused. Use C(aurora cron schedule) or the playbook C(aurora.cluster.jobs).
 """
 
 EXAMPLES = r"""
@@ -173,6 +179,10 @@ NETWORK = 7  # the client's code for a scheduler that cannot be found
 LATE = 124  # of timeout(1)
 CHANGE = re.compile(r"^\s*(add|remove|update) instances:", re.MULTILINE)  # in what `aurora job diff` prints
 UPDATE = re.compile(r"/update/([\w-]+)\s*$", re.MULTILINE)  # in the page that `aurora update start` names
+CRON = "Scheduling this cron job will:"  # in what `aurora job diff` prints
+STOPPED = "Restart failures threshold reached"  # Apache's client says this, and then exits with 0
+ONE_JOB = re.compile(r"\s*[^/\s*?\[]+\s*(/\s*[^/\s*?\[]+\s*){3}")
+LONGEST_PAUSE = 5  # seconds by which the client may notice the end of a watch late
 INTERNAL = ("began", "ended", "service")  # what is known of a task and not returned
 
 
@@ -194,10 +204,10 @@ def latest(tasks: list[dict]) -> list[dict]:
 
 
 def summary(tasks: list[dict]) -> str:
-    lines = [
-        "instance {instance} is {status}".format(**task) + (f" ({task['message']})" * bool(task["message"]))
-        for task in tasks
-    ]
+    lines = []
+    for task in tasks:
+        reason = task["message"].strip().partition("\n")[0]  # Mesos appends pages of counters
+        lines.append("instance {instance} is {status}".format(**task) + (f" ({reason})" if reason else ""))
     return "; ".join(lines) or "no tasks found"
 
 
@@ -209,6 +219,7 @@ class Job:
         self.file = module.params["file"]
         self.earlier: set[str] = set()  # ids of tasks that ended before the job was launched
         self.waits_for = ""  # what the job's tasks were last seen to do, while it is waited for
+        self.complaint = ""  # the standard error of the client's last command
 
     def aurora(self, *arguments: str, accept: tuple = (0,)) -> tuple[int, str]:
         """The client's code and output. It is ended when the module's time is over."""
@@ -216,6 +227,7 @@ class Job:
         code, out, err = LATE, "", ""
         if left > 0:
             code, out, err = self.module.run_command([self.timeout, f"{left:.1f}", self.client, *arguments])
+        self.complaint = err.strip()
         command = " ".join(["aurora", *arguments])
         if code == LATE:
             late = f"within {self.module.params['timeout']} s"
@@ -256,10 +268,17 @@ class Job:
             out = self.aurora("update", "list", "--write-json", self.key)[1]
             status = next((u["status"] for u in json.loads(out) if u["id"] == found.group(1)), "gone")
         if status != "ROLLED_FORWARD":
-            self.fail(
-                f"update {found.group(1)} ended with status {status}. For details, run: aurora update info {self.key} {found.group(1)}"
-            )
+            self.aurora("update", "wait", self.key, found.group(1), accept=tuple(range(LATE)))  # it prints the cause
+            details = f"For details, run: aurora update info {self.key} {found.group(1)}"
+            self.fail(f"update {found.group(1)} ended with status {status}. {details}\n{self.complaint}".strip())
         return found.group(1)
+
+    def restart(self, instances: int) -> None:
+        watch = self.module.params["watch_secs"]
+        self.end += instances * (watch + LONGEST_PAUSE) if watch else 0
+        self.aurora("job", "restart", self.key, f"--watch-secs={watch}")
+        if STOPPED in self.complaint:
+            self.fail(f"the restart stopped: {self.complaint}")
 
     def wait(self) -> None:
         """Until every task runs, or has finished."""
@@ -287,6 +306,16 @@ def written(module: AnsibleModule) -> str | None:
     return path
 
 
+def refuse_bad_values(module: AnsibleModule) -> None:
+    key = module.params["key"]
+    if not ONE_JOB.fullmatch(key):  # `aurora job status` would take it for a pattern
+        module.fail_json(msg=f"key: expected CLUSTER/ROLE/ENVIRONMENT/NAME of one job, got {key!r}")
+    if empty := [name for name, value in module.params["bind"].items() if value is None]:
+        module.fail_json(msg=f"{key}: bind: {', '.join(empty)} has no value. Use '' for an empty string")
+    if module.params["watch_secs"] < 0:
+        module.fail_json(msg=f"{key}: watch_secs must not be negative")
+
+
 @reported
 def main() -> None:
     module = AnsibleModule(
@@ -297,6 +326,7 @@ def main() -> None:
             "content": {"type": "str"},
             "bind": {"type": "dict", "default": {}},
             "wait": {"type": "bool", "default": True},
+            "watch_secs": {"type": "int", "default": 30},
             "timeout": {"type": "int", "default": 300},
             "client": {"type": "str", "default": "aurora"},
         },
@@ -305,10 +335,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     state, check_mode = module.params["state"], module.check_mode
-    if empty := [name for name, value in module.params["bind"].items() if value is None]:
-        module.fail_json(
-            msg=f"{module.params['key']}: bind: {', '.join(empty)} has no value. Use '' for an empty string"
-        )
+    refuse_bad_values(module)
     client = module.get_bin_path(module.params["client"], required=not check_mode)
     if not client:
         module.exit_json(changed=state != "absent", tasks=[])
@@ -327,6 +354,8 @@ def main() -> None:
     else:
         if job.file:
             code, text = job.with_file("job", "diff", accept=(0, NETWORK) if check_mode else (0,))
+            if CRON in text.splitlines():
+                job.fail("the job has a cron_schedule. Use `aurora cron schedule` or the playbook aurora.cluster.jobs")
             result["differs"] = bool(CHANGE.search(text)) or code == NETWORK
         elif not active:
             job.fail("the job has no active tasks; set file or content to launch it")
@@ -343,7 +372,7 @@ def main() -> None:
             result["update_id"] = job.update()
             result["changed"] = bool(result["update_id"])
         elif restart:
-            job.aurora("job", "restart", job.key)
+            job.restart(len(active))
         if module.params["wait"] and not check_mode:
             job.wait()
     active, ended = job.tasks()

@@ -166,6 +166,7 @@ class Cluster:
         unpack("mesos_*.deb", base / "mesos", "embedded/mesos/build.py")
         self.zk = f"127.0.0.1:{free_port()}"
         self.master_port, self.agent_port = free_port("127.0.0.2"), free_port("127.0.0.3")
+        self.observer_port = free_port("127.0.0.3")  # where the client asks for the output of a failed task
         self.environment = {**os.environ, "AURORA_CONFIG_ROOT": str(base), "HOME": str(base)}
         self.environment["PATH"] = f"{base}/mesos/usr/bin:{os.environ['PATH']}"
 
@@ -278,6 +279,7 @@ class Cluster:
             "zk_port": int(self.zk.rpartition(":")[2]),
             "scheduler_zk_path": "/aurora/scheduler",
             "images": "executor",
+            "observer_port": self.observer_port,
         }
         (self.base / "clusters.json").write_text(json.dumps([{"name": "example", **entry}]))
 

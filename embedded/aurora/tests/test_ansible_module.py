@@ -59,7 +59,7 @@ def world(aurora):
 @pytest.fixture
 def run(installed, world, tmp_path):
     """The module's result."""
-    entry = {"name": "example", "scheduler_uri": world.url}
+    entry = {"name": "example", "scheduler_uri": world.url, "observers": {"h1": world.url}}
     (tmp_path / "clusters.json").write_text(json.dumps([entry]))
 
     def call(check=False, **options):
@@ -103,7 +103,7 @@ def test_life_of_a_job(run):
     assert not {task["id"] for task in updated["tasks"]} & {task["id"] for task in first["tasks"]}
     assert run(state="updated", **other)["changed"] is False
 
-    restarted = run(state="restarted", content=None)
+    restarted = run(state="restarted", content=None, watch_secs=0)
     assert not {task["id"] for task in restarted["tasks"]} & {task["id"] for task in updated["tasks"]}
     assert run(state="absent", content=None, check=True)["changed"] is True
     assert run(state="absent", content=None) == run(state="absent", content=None) | {
@@ -118,7 +118,16 @@ def test_update_that_fails_is_an_error_and_leaves_the_old_tasks(run, world):
     failed = run(state="updated", bind={"seconds": "61"})
     assert failed["failed"] is True
     assert "ended with status ROLLED_BACK" in failed["msg"]
+    assert "\nInstance 0 FAILED on h1: " in failed["msg"]
     assert run()["differs"] is False
+
+
+def test_restart_that_fails_is_an_error_and_leaves_the_other_instance(run, world):
+    other = run()["tasks"][1]["id"]
+    world.fate = lambda _task: "TASK_FAILED"
+    failed = run(state="restarted", content=None)
+    assert (failed["failed"], "\nInstance 0 FAILED on h1: " in failed["msg"]) == (True, True)
+    assert world.scheduler.store.tasks[other]["status"] == "RUNNING"
 
 
 def test_file_that_cannot_be_used_changes_nothing(run, world):
@@ -161,3 +170,19 @@ def test_output_that_nobody_reads_is_no_error(run, installed, world, tmp_path):
     for _ in range(3):
         done = subprocess.run(["bash", "-c", script], env=environment, capture_output=True, text=True, check=True)
         assert (done.stdout, done.stderr) == ("0\n", "")
+
+
+def test_change_that_nobody_reads_is_finished_and_has_its_own_exit_code(run, installed, world, tmp_path):
+    def run_unread(*words):
+        reader, writer = os.pipe()
+        os.close(reader)
+        environment = {**os.environ, "AURORA_CONFIG_ROOT": str(tmp_path), "HOME": str(tmp_path)}
+        with open(writer, "w") as pipe:
+            return subprocess.call([installed / "usr/bin/aurora", *words], env=environment, stdout=pipe, stderr=pipe)
+
+    run()
+    world.fate = lambda task: "TASK_FAILED" if "sleep 61" in str(task["assignedTask"]["task"]) else "TASK_RUNNING"
+    assert run_unread("update", "start", "--wait", KEY, tmp_path / "content.aurora", "--bind=seconds=61") == 4
+    assert world.states() == {0: "RUNNING", 1: "RUNNING"}
+    assert run_unread("job", "killall", KEY) == 0
+    assert world.states() == {}

@@ -256,7 +256,8 @@ def test_constraints_hold_tasks_back(cluster, leader, jobs):
     assert len(running(cluster, "example/www-data/prod/suited")) == 1
     for name in ("suited", "elsewhere"):
         ok(cluster, "job", "killall", f"example/www-data/prod/{name}")
-    assert cluster.aurora("job", "killall", "example/www-data/prod/suited")[0] == 6
+    code, _out, err = cluster.aurora("job", "killall", "example/www-data/prod/suited")
+    assert (code, err.startswith("No tasks to kill")) == (0, True)
 
 
 def processes_of(task):
@@ -305,7 +306,7 @@ def test_dead_executor_costs_only_a_new_task(cluster, leader):
 
 def test_restart_gives_new_tasks(cluster, leader):
     before = task_id(cluster)
-    ok(cluster, "job", "restart", HELLO, "--timeout", "30")
+    ok(cluster, "job", "restart", HELLO, "--timeout", "30", "--watch-secs=1")
     assert running(cluster) != [before]
     assert len(running(cluster)) == 1
 

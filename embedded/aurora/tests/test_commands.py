@@ -85,6 +85,8 @@ def run(aurora, config, world, monkeypatch, capsys, tmp_path):
         (tmp_path / "jobs.aurora").write_text(JOBS.format(seconds=seconds, instances=instances))
 
     monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("AURORA_CONFIG_ROOT", str(tmp_path))
+    monkeypatch.setenv("HOME", str(tmp_path))
     monkeypatch.setattr(aurora.client, "find_scheduler", lambda _cluster: "http://leader:8081")
     monkeypatch.setattr(aurora.client.Api, "send", send)
     monkeypatch.setattr(aurora.client.Api, "known", lambda _api, _job: {})
@@ -199,7 +201,9 @@ def test_kill_in_batches(run, world):
         "Successfully killed instances [0, 4]\nJob killall succeeded\n"
     )
     code, _out, err = run("job", "killall", KEY)
-    assert (code, err) == (6, f"No tasks to kill found for job {KEY}\n")
+    assert (code, err) == (0, f"No tasks to kill found for job {KEY}\n")
+    assert run("job", "kill", f"{KEY}/0")[0] == 0
+    assert run("job", "kill", "--strict", f"{KEY}/0")[0] == run("job", "killall", "example/*/*/*")[0] == 6
     code, _out, err = run("job", "kill", KEY)
     assert (code, err.startswith("The instances list cannot be omitted in a kill command!")) == (6, True)
 
@@ -219,7 +223,7 @@ def test_restart_in_batches(run, world):
     run.write(instances=3)
     ok(run("job", "create", "--wait-until=RUNNING", KEY, "jobs.aurora"))
     before = {t["assignedTask"]["taskId"] for t in world.scheduler.tasks("RUNNING")}
-    assert ok(run("job", "restart", KEY, "--batch-size=2")) == f"Job {KEY} restarted successfully\n"
+    assert ok(run("job", "restart", KEY, "--batch-size=2", "--watch-secs=0")) == f"Job {KEY} restarted successfully\n"
     after = {t["assignedTask"]["taskId"] for t in world.scheduler.tasks("RUNNING")}
     assert (len(after), before & after) == (3, set())
     code, _out, err = run("job", "restart", f"{KEY}/0,7")
@@ -241,7 +245,7 @@ def test_restart_of_an_instance_that_waits_ends_when_it_runs(run, world, status)
         world.scheduler.place([offer()])
         report(world.scheduler, "TASK_FAILED", "ASSIGNED")
     (before,) = world.scheduler.tasks(status)
-    ok(run("job", "restart", KEY))
+    ok(run("job", "restart", KEY, "--watch-secs=0"))
     (after,) = world.scheduler.tasks("RUNNING")
     assert after["assignedTask"]["taskId"] == before["assignedTask"]["taskId"]
 
@@ -259,17 +263,18 @@ def test_restart_and_kill_take_their_time(aurora, run, world, monkeypatch):
     ok(run("job", "create", "--wait-until=RUNNING", KEY, "jobs.aurora"))
     clock = SimpleNamespace(monotonic=itertools.count(step=1000).__next__, sleep=world.turn)
     monkeypatch.setattr(aurora.client, "time", clock)
-    ok(run("job", "restart", KEY))
+    ok(run("job", "restart", KEY, "--watch-secs=0"))
     ok(run("job", "killall", KEY))
 
 
 def test_restart_tells_what_does_not_run_again(run, world):
     ok(run("job", "create", KEY, "jobs.aurora"))
     world.fate = lambda _task: "TASK_STARTING"
-    code, _out, err = run("job", "restart", "--timeout=1", KEY)
+    code, _out, err = run("job", "restart", "--timeout=1", "--watch-secs=0", KEY)
     assert (code, err.splitlines()[1:]) == (9, ["Instances [0] did not return to RUNNING (timed out after 1 s)"])
     code, _out, err = run("job", "restart", "example/www-data/prod/none")
-    assert (code, err) == (6, "No tasks to restart found for job example/www-data/prod/none\n")
+    assert (code, err) == (0, "No tasks to restart found for job example/www-data/prod/none\n")
+    assert run("job", "restart", "example/www-data/prod/none/0")[0] == 6
 
 
 def test_diff_says_what_an_update_would_do(run):

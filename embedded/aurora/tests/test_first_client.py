@@ -74,6 +74,7 @@ def test_life_of_a_job_as_in_2014(run, world):
     assert "Current state ROLLED_FORWARD" in ok(run("update", KEY, "jobs.aurora"))
     ok(run("kill", "--shards=1", KEY))
     assert world.states() == {0: "RUNNING"}
-    ok(run("restart", "--shards", "0", KEY))
+    ok(run("restart", "--shards", "0", "--watch_secs=0", KEY))
+    assert run("restart", "--shards=", KEY)[::2] == (6, "--shards must not be empty\n")
     ok(run("killall", KEY))
     assert world.states() == {}

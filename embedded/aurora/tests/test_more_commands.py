@@ -49,6 +49,7 @@ class Double:
 RESULTS = {
     "getJobs": "getJobsResult",
     "getQuota": "getQuotaResult",
+    "populateJobConfig": "populateJobResult",
     "getTasksWithoutConfigs": "scheduleStatusResult",
     "listBackups": "listBackupsResult",
     "maintenanceStatus": "maintenanceStatusResult",
@@ -78,7 +79,7 @@ def run(aurora, config, monkeypatch, capsys, tmp_path):
     def call(*arguments):
         monkeypatch.setattr(sys, "argv", ["aurora", *map(str, arguments)])
         try:
-            (aurora.admin if "_" in arguments[0] else aurora.commands).main()
+            (aurora.admin if arguments[0] in aurora.admin.COMMANDS else aurora.commands).main()
             code = 0
         except SystemExit as end:
             code = end.code or 0
@@ -106,6 +107,28 @@ def test_cron(run, double, tmp_path):
     }
     assert ok(run("cron", "show", KEY)) == f"{KEY}\t 1 2 * * *\n"
     assert run("cron", "show", KEY.replace("hello", "web"))[0] == 6
+
+
+def test_cron_job_is_compared_with_its_template_and_is_no_stranger_to_status(run, double, tmp_path):
+    once = KEY.replace("hello", "once")
+
+    def diff(schedule="0 3 * * *", seconds=1):
+        text = JOBS.format(seconds=seconds, instances=2).replace("max_task_failures=3", f"cron_schedule='{schedule}'")
+        (tmp_path / "jobs.aurora").write_text(text)
+        return ok(run("job", "diff", once, "jobs.aurora"))
+
+    double.answers["populateJobConfig"] = lambda description: {"taskConfig": description["taskConfig"]}
+    assert diff() == "Scheduling this cron job will:\ncreate it, with the schedule 0 3 * * *\n"
+    assert run("job", "status", once)[0] == 6
+    ok(run("cron", "schedule", once, "jobs.aurora"))
+    double.answers["getJobs"] = {"configs": [double.of("scheduleCronJob")[0]["description"]]}
+    assert diff() == "Scheduling this cron job will:\nnot change it\n"
+    assert '\n-  "cronSchedule": "0 3 * * *",\n+  "cronSchedule": "0 4 * * *",\n' in diff("0 4 * * *")
+    assert '"cmdline": "sleep 2"' in diff(seconds=2)
+    assert double.of("getJobUpdateDiff") == []
+    said = f"{once} is a cron job with the schedule 0 3 * * *, and has no tasks at present\n"
+    assert run("job", "status", once) == run("job", "status", "example/www-data") == (0, "", said)
+    assert run("job", "status", KEY)[0] == 6
 
 
 def test_quota(run, double):
@@ -202,6 +225,7 @@ def test_admin_calls(run, double):
     policy = {"percentageSlaPolicy": {"percentage": 95.0, "durationSecs": 1800}}
     drained = {"hosts": {"hostNames": ["h1"]}, "defaultSlaPolicy": policy, "timeoutSecs": 604800}
     assert double.of("slaDrainHosts") == [drained]
+    double.answers["getTasksWithoutConfigs"] = {"tasks": [{"status": "KILLED"}]}
     ok(run("prune_tasks", "--role=www-data", "--states=KILLED,LOST", "--limit=5", "example"))
     assert double.of("pruneTasks") == [{"query": {"role": "www-data", "statuses": ["KILLED", "LOST"], "limit": 5}}]
     ok(run("reconcile_tasks", "-b", "7", "example"))
@@ -255,6 +279,8 @@ def test_task_by_ssh(run, double, monkeypatch):
         agent |= {"code": code, "output": output}
         said = run("task", "run", KEY, "ls")
         assert (said[0], f"{closed}. Login as www-data was denied" in said[2]) == (255, True)
+        assert "name your user on the agents with --ssh-user. Without one, use `aurora task logs`" in said[2]
+        assert "--ssh-user" not in run("task", "run", "--ssh-user=root", KEY, "ls")[2]
     for wrong in (
         ["ssh", KEY, "-c", "ls"],
         ["ssh", f"{KEY}/1", "-L", "80:admin"],

@@ -243,3 +243,29 @@ def test_a_line_without_an_end_does_not_fill_the_memory(aurora):
     lines = terminal.Lines(lambda: "[0] ")
     assert lines.add("x" * terminal.LONGEST_LINE) == ""
     assert (lines.add("y"), lines.rest) == (f"[0] {'x' * terminal.LONGEST_LINE}y\n", "")
+
+
+def test_a_failed_restart_shows_the_end_of_standard_error(site):
+    crash = r"seq 30 >&2; printf 'no \033]0;title\007database' >&2; exit 3"
+    site.create({"name": "side", "cmdline": "echo fine >&2"}, {"name": "web", "cmdline": f"{GO.format('go')}; {crash}"})
+    site.observe()
+    (site.base / "clusters.json").write_text(json.dumps([site.entry]))
+
+    def restart():
+        command = [site.installed / "usr/bin/aurora", "job", "restart", KEY]
+        client = site.spawn(*command, stderr=subprocess.PIPE, text=True)
+        assert client.stderr.readline().startswith("Restarting instances [0]")
+        task = site.place()
+        (task.sandbox / "go").touch()
+        site.report(task, "TASK_FAILED")
+        said = client.stderr.read().partition("Aborting\n")[2].splitlines()
+        assert (client.wait(100), said[0].startswith("Instance 0 FAILED on one.invalid: ")) == (4, True)
+        assert said[-1] == f"For its whole output, run: aurora task logs {KEY}/0 --previous --stderr"
+        return said[1:-1]
+
+    lines = [*(f"  {number}" for number in range(22, 31)), r"  no \x1b]0;title\x07database"]
+    assert restart() == ["The end of the standard error of process web:", *lines]
+    site.observers["one.invalid"].terminate()
+    site.observers["one.invalid"].wait(50)
+    (said,) = restart()
+    assert said.startswith("Cannot read its standard error: The observer of agent one.invalid")

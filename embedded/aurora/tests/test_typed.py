@@ -134,6 +134,7 @@ def test_blanks_around_names_do_not_count(run, double, tmp_path):
     assert double.of("setQuota")[0]["ownerRole"] == "www-data"
     ok(run("scheduler_delete_recovery_tasks", "example", "a, b"))
     assert double.of("deleteRecoveryTasks") == [{"query": {"taskIds": ["a", "b"]}}]
+    double.answers["getTasksWithoutConfigs"] = {"tasks": [{"status": "KILLED"}]}
     ok(run("prune_tasks", "--states", "KILLED, LOST", "example"))
     assert double.of("pruneTasks") == [{"query": {"statuses": ["KILLED", "LOST"]}}]
 

@@ -117,6 +117,13 @@ def test_update_of_some_instances(run, world):
     assert ("update instances: [0], [2]" in out, "not change instances: [1]" in out) == (True, True), out
 
 
+def test_strict_does_not_stop_an_update(run, world):
+    code, _out, err = run("update", "start", "--strict", "--wait", f"{KEY}/0", "jobs.aurora")
+    assert (code, "Instances [0] are not active" in err) == (0, True)
+    ok(run("update", "start", "--strict", "--wait", KEY, "jobs.aurora"))
+    assert world.states() == {0: "RUNNING", 1: "RUNNING"}
+
+
 def test_update_makes_no_instance_beyond_the_job(run, world):
     ok(run("job", "create", "--wait-until=RUNNING", KEY, "jobs.aurora"))
     code, _out, err = run("update", "start", f"{KEY}/7", "jobs.aurora")

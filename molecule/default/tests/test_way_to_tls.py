@@ -23,7 +23,7 @@ def test_a_cluster_gets_from_nothing_to_tls(tmp_path):
     [job] = json.loads(CLUSTER.machine("devtools1").check_output(f"aurora job status --write-json {JOB}"))
     assert [task["status"] for task in job["active"]] == ["RUNNING"]
     # The balancer finds the instances that announce themselves with a login.
-    CLUSTER.machine("devtools1").check_output(f"aurora job restart {JOB}_web")
+    CLUSTER.machine("devtools1").check_output(f"aurora job restart --watch-secs=0 {JOB}_web")
     wait_for_both_instances(CLUSTER.addresses["devtools1"])
 
     again = CLUSTER.play("site.yml", "playbooks/audit.yml", variables=wanted)

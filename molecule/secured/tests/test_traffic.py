@@ -78,7 +78,9 @@ def test_no_password_and_no_key_is_on_the_wire_but_those_that_cannot_be_hidden()
             CLUSTER.machine(name).check_output("systemctl restart mesos-agent")
         CLUSTER.machine(SCHEDULERS[-1]).check_output("systemctl restart aurora-scheduler")
         # The leading scheduler may just be another one.
-        CLUSTER.machine(ONE).check_output(f"timeout 90 sh -c 'until aurora job restart {JOB}/0; do sleep 1; done'")
+        CLUSTER.machine(ONE).check_output(
+            f"timeout 90 sh -c 'until aurora job restart --watch-secs=0 {JOB}/0; do sleep 1; done'"
+        )
         task()
         await_agents(known)
         # From another machine, as the client may have been on the leader's own.

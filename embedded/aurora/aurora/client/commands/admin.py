@@ -9,13 +9,14 @@ import shlex
 from collections.abc import Callable
 from typing import Any
 
+from ...common.options import drop_library_flags
 from ...common.states import TERMINAL
 from ..client import Api
 from ..clusters import entry_of
 from ..exit_codes import BAD_PARAMETER, Exit, tell
 from . import hosts, quota, recovery, safety, uptime
 from .command import ACTIVE
-from .program import Commands, run
+from .program import Commands, run, selection
 
 Options = argparse.Namespace
 
@@ -60,7 +61,18 @@ def query(api: Api, given: Options) -> None:
 
 def prune(api: Api, given: Options) -> None:
     wanted = {"role": given.role, "environment": given.env, "statuses": states_of(given.states), "limit": given.limit}
-    api.call("pruneTasks", query={name: value for name, value in wanted.items() if value})
+    chosen = {name: value for name, value in wanted.items() if value}
+    if active := [state for state in wanted["statuses"] if state not in TERMINAL]:
+        raise Exit(
+            BAD_PARAMETER, f"Cannot prune tasks that are {', '.join(active)}; valid states: {', '.join(TERMINAL)}"
+        )
+    if given.limit is not None and given.limit < 1:
+        raise Exit(BAD_PARAMETER, f"--limit must be at least 1, got {given.limit}")
+    # If nothing matches, the upstream scheduler deletes all tasks of the cluster, including running tasks.
+    if not api.call("getTasksWithoutConfigs", query={"statuses": TERMINAL, **chosen, "limit": 1}).get("tasks"):
+        print("No tasks to prune.")
+        return
+    api.call("pruneTasks", query=chosen)
     print("Tasks pruned.")
 
 
@@ -85,17 +97,19 @@ def show_config(given: Options) -> None:
 
 
 def numbers(text: str) -> list[int]:
-    return [int(number) for number in listed(text)]
+    return [int(number) for number in listed(selection(text))]
 
 
-NAME = {"type": str.strip}  # a blank behind it would make another one
+NAME = {"type": selection}  # also without blanks, which would make another name
 CLUSTER: dict[str, Any] = {
     "cluster": NAME,
     "--bypass_leader_redirect --bypass-leader-redirect": {"action": "store_true"},
+    "-q": {"action": "store_true"},
+    "-v": {"action": "store_true"},
 }
 HOSTS = {"--hosts": {"metavar": "HOST,HOST"}, "--filename": {"metavar": "FILE"}, **CLUSTER}
 FILTERS: dict[str, Any] = {"role": {"nargs": "?", **NAME}, "job": {"nargs": "?", **NAME}}
-FILTERS |= {"--shards": {"metavar": "0,1", "type": numbers}, "--states": {"default": "RUNNING"}}
+FILTERS |= {"--shards": {"metavar": "0,1", "type": numbers}, "--states": {"default": "RUNNING", **NAME}}
 FILTERS["--force"] = {"action": "store_true"}
 FORMAT = {"-l --listformat": {"dest": "format", "default": "%role%/%name%/%instanceId% %status%"}}
 TIME, SHARE = {"metavar": "1d3h45m", "type": uptime.duration}, {"metavar": "PERCENT", "type": uptime.percentage}
@@ -115,7 +129,7 @@ for word, letter in (("include", "i"), ("exclude", "x")):
     SAFE[f"-{letter} --{word}_hosts"] = {"metavar": "HOST,HOST"}
     SAFE[f"-{letter.upper()} --{word}_file"] = {"metavar": "FILE"}
 QUOTA = {"role": NAME, "cpu": {"type": float}, "ram": {"type": quota.megabytes}, "disk": {"type": quota.megabytes}}
-PRUNE: dict[str, Any] = {"--states": {}, "--role": NAME, "--env": NAME, "--limit": {"type": int}}
+PRUNE: dict[str, Any] = {"--states": NAME, "--role": NAME, "--env": NAME, "--limit": {"type": int}}
 RECONCILE: dict[str, Any] = {"-t --type": {"choices": ["explicit", "implicit"], "default": "explicit"}}
 RECONCILE["-b --batch_size"] = {"type": int}
 SHELL = {"--sh": {"action": "store_true"}, "--export": {"action": "store_true"}}
@@ -131,7 +145,10 @@ CALLS: dict[str, tuple[Callable[[Api, Options], None], dict[str, Any]]] = {
     "reconcile_tasks": (reconcile, CLUSTER | RECONCILE),
     "scheduler_backup_now": (recovery.backup_now, CLUSTER),
     "scheduler_commit_recovery": (recovery.commit, CLUSTER),
-    "scheduler_delete_recovery_tasks": (recovery.delete_tasks, CLUSTER | {"tasks": {"metavar": "TASK_ID,TASK_ID"}}),
+    "scheduler_delete_recovery_tasks": (
+        recovery.delete_tasks,
+        CLUSTER | {"tasks": {"metavar": "TASK_ID,TASK_ID", **NAME}},
+    ),
     "scheduler_list_backups": (recovery.list_backups, CLUSTER),
     "scheduler_print_recovery_tasks": (recovery.print_tasks, CLUSTER),
     "scheduler_snapshot": (recovery.snapshot, CLUSTER),
@@ -143,7 +160,7 @@ CALLS: dict[str, tuple[Callable[[Api, Options], None], dict[str, Any]]] = {
     "sla_probe_hosts": (safety.probe, HOSTS | PROMISE),
 }
 COMMANDS: Commands = {
-    "get_cluster_config": (show_config, {"cluster": NAME, **SHELL}),
+    "get_cluster_config": (show_config, CLUSTER | SHELL),
     "get_scheduler": (lambda given: print(f"Found leading scheduler at: {api_of(given).leader()}"), CLUSTER),
 }
 
@@ -156,4 +173,4 @@ COMMANDS |= {name: (functools.partial(call, name), arguments) for name, (_functi
 
 
 def main() -> None:
-    run("aurora-admin", COMMANDS)
+    run("aurora-admin", COMMANDS, functools.partial(drop_library_flags, "aurora-admin"))

@@ -9,12 +9,14 @@ import time
 import webbrowser
 from typing import Any, Callable
 
+from ...common.reasons import find_last_event, summarize_reason
 from ...common.states import KEY, TERMINAL
 from ...protocol.structures import ENUMERATIONS
 from ..client import Api
 from ..clusters import clusters
 from ..exit_codes import API_ERROR, BAD_CONFIG, BAD_PARAMETER, FAILED, TIMEOUT, Exit, tell
 from ..job_files import hooks
+from .terminal import make_safe
 
 Task = dict[str, Any]
 ACTIVE = [state for state in ENUMERATIONS["ScheduleStatus"] if state not in (*TERMINAL, "INIT")]
@@ -36,7 +38,7 @@ def moment(milliseconds: int) -> str:
 def parse(text: str, instances: bool = True) -> tuple[str, dict[str, str], list[int] | None]:
     """(cluster, the job's key, instances or None) of CLUSTER/ROLE/ENV/NAME, or with /0,2-5 behind it."""
     span = r"\d{1,6}(?:-\d{1,6})?"
-    part = r"([^/\s]+)"
+    part = r"([^/\s*?\[]+)"  # a pattern would match no task, and then look like a job that has ended
     found = re.fullmatch(
         rf"{part}/{part}/{part}/{part}(?:/({span}(?:,{span})*))?", re.sub(r"\s*([/,])\s*", r"\1", text.strip())
     )
@@ -55,8 +57,19 @@ def created(task: Task) -> int:
     return min((event["timestamp"] for event in task.get("taskEvents", [])), default=0)
 
 
-def last_event(task: Task) -> dict[str, Any]:
-    return max(reversed(task.get("taskEvents") or [{}]), key=lambda event: event.get("timestamp", 0))
+last_event = find_last_event
+
+
+def id_of(task: Task) -> str:
+    return task["assignedTask"]["taskId"]
+
+
+def is_service(task: Task) -> bool:
+    return bool(task["assignedTask"]["task"].get("isService"))
+
+
+def has_been(task: Task, status: str) -> bool:
+    return any(event["status"] == status for event in task.get("taskEvents", []))
 
 
 def group_by_instance(tasks: list[Task], removed: bool = False) -> dict[int, list[Task]]:
@@ -65,8 +78,7 @@ def group_by_instance(tasks: list[Task], removed: bool = False) -> dict[int, lis
     for task in sorted(tasks, key=lambda task: (instance_of(task), task["status"] not in TERMINAL, created(task))):
         groups.setdefault(instance_of(task), []).append(task)
     active = {instance: found for instance, found in groups.items() if found[-1]["status"] not in TERMINAL}
-    is_service = any(found[-1]["assignedTask"]["task"].get("isService") for found in active.values())
-    return active if is_service and not removed else groups
+    return active if any(is_service(found[-1]) for found in active.values()) and not removed else groups
 
 
 class Command:
@@ -167,10 +179,9 @@ class Command:
         """instance -> task."""
         return {instance_of(task): task for task in self.tasks(statuses=ACTIVE)}
 
-    def meant(self, verb: str, strict: bool = False) -> list[int]:
-        """The active instances that the command is about."""
-        if not (active := self.active()):
-            raise Exit(BAD_PARAMETER, f"No tasks to {verb} found for job {self.name}")
+    def meant(self, strict: bool = False) -> list[int]:
+        """The active instances that the command is about. There may be none."""
+        active = self.active()
         if strict and (strangers := {*(self.instances or ())} - {*active}):
             raise Exit(BAD_PARAMETER, f"Instances {sorted(strangers)} of {self.name} are not active")
         return sorted(active if self.instances is None else {*self.instances} & {*active})
@@ -182,6 +193,11 @@ class Command:
         keys = [job["key"] for job in api.call("getJobs", FAILED, **arguments).get("configs", [])]
         fit = [key for key in keys if all(map(fnmatch.fnmatchcase, map(key.get, KEY), self.parts))]  # type: ignore[arg-type]
         return sorted(fit, key=lambda key: [key[part] for part in KEY])
+
+    def crons(self, role: str | None) -> list[dict[str, Any]]:
+        """The JobConfigurations of the cron jobs of a role, or of all roles."""
+        jobs = self.api.call("getJobs", BAD_PARAMETER, **({"ownerRole": role} if role else {})).get("configs", [])
+        return [job for job in jobs if job.get("cronSchedule")]
 
     def reasons(self, key: dict[str, str] | None = None) -> dict[str, str]:
         """task -> why it is PENDING, as far as the scheduler knows."""
@@ -201,13 +217,13 @@ class Command:
         reasons, news = self.reasons() if waiting else {}, dict[str, list[int]]()
         for task in tasks:
             name, status = task["assignedTask"]["taskId"], task["status"]
-            reason = reasons.get(name) if status == "PENDING" else last_event(task).get("message")
+            reason = reasons.get(name) if status == "PENDING" else summarize_reason(task)
             text = f"{status}: {reason}" if reason else status
             if self.told.get(name) != text and (reason or status != "PENDING"):
                 self.told[name] = text
                 news.setdefault(text, []).append(instance_of(task))
         for text, instances in news.items():
-            tell(f"Instances {spans(instances)}: {text}")
+            tell(make_safe(f"Instances {spans(instances)}: {text}"))
 
     def watch(
         self, what: str, done: Callable[[list[Task]], object], limit: float | None = None, pause: float | None = None

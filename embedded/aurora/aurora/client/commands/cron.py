@@ -27,8 +27,8 @@ def start(command: Command) -> None:
 
 
 def show(command: Command) -> None:
-    for job in command.api.call("getJobs", BAD_PARAMETER, ownerRole=command.job["role"]).get("configs", []):
-        if job["key"] == command.job and job.get("cronSchedule"):
+    for job in command.crons(command.job["role"]):
+        if job["key"] == command.job:
             print(f"{command.name}\t {job['cronSchedule']}")
             return
     raise Exit(BAD_PARAMETER, f"No cron entry found for job {command.name}")

@@ -4,7 +4,7 @@
 import re
 import shlex
 
-from ..exit_codes import BAD_COMMAND, Exit, tell
+from ..exit_codes import BAD_COMMAND, BAD_PARAMETER, Exit, tell
 
 COMMANDS = {
     "cancel_update": "update abort",
@@ -86,6 +86,8 @@ def today(given: list[str]) -> list[str]:
     words, about, options = taken_apart(more, first in REST)
     if words and (cluster := about.get("--cluster")) and first in BY_ROLE and "/" not in words[0]:
         words[0] = f"{cluster}/{words[0]}"
+    if about.get("--shards") == "":
+        raise Exit(BAD_PARAMETER, "--shards must not be empty")
     if words and (instances := about.get("--shards")):
         words[0] += f"/{instances}"
     if first == "ssh" and len(words) > 1:

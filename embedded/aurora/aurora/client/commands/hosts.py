@@ -22,10 +22,11 @@ def modes(api: Api, call: str, hosts: list[str]) -> dict[str, str]:
 
 
 def meant(api: Api, given: Options) -> list[str]:
-    """The hosts of the command line. One that no agent has ever offered is refused before anything is changed."""
-    hosts = names(given.hosts, given.filename)
-    if not hosts:
-        raise Exit(BAD_PARAMETER, "No hosts specified")
+    return check_known(api, names(given.hosts, given.filename))
+
+
+def check_known(api: Api, hosts: list[str]) -> list[str]:
+    """Return the hosts. A host that no agent has ever offered is refused before anything is changed."""
     if unknown := {*hosts} - {*modes(api, "maintenanceStatus", hosts)}:
         raise Exit(
             BAD_PARAMETER,
@@ -53,6 +54,19 @@ def activate(api: Api, given: Options) -> None:
 
 
 def drain(api: Api, given: Options) -> None:
+    """However the command ends, --unsafe_hosts_file gets the hosts that may still have tasks: scripts go by that file."""
+    undrained = names(given.hosts, given.filename)
+    try:
+        drain_groups(api, given, undrained)
+    finally:
+        if undrained and given.unsafe_hosts_file:
+            try:
+                Path(given.unsafe_hosts_file).write_text("\n".join([*undrained, ""]))
+            except OSError as error:
+                tell(f"Cannot write the hosts that were not drained ({', '.join(undrained)}): {error}")
+
+
+def drain_groups(api: Api, given: Options, undrained: list[str]) -> None:
     """One host after another, or all at once with --grouping=none. Where a job would miss its promise, a host is left out."""
     script = given.post_drain_script and os.path.abspath(given.post_drain_script)
     if script and not os.access(script, os.X_OK):
@@ -63,26 +77,24 @@ def drain(api: Api, given: Options) -> None:
             BAD_PARAMETER, "All --override_* options are required when attempting to override default SLA values."
         )
     promise = given.override_percentage or safety.PERCENTAGE, given.override_duration or safety.DURATION
-    hosts, left = meant(api, given), list[str]()
+    hosts = check_known(api, [*undrained])
     modes(api, "startMaintenance", hosts)  # so that nothing moves to those that are next
     for group in safety.groups(hosts, given.grouping):
         if fates := safety.unsafe(api, group, promise):
             safety.show(fates, group)
-            left += group
             continue
         empty(api, group)
+        undrained[:] = [host for host in undrained if host not in group]
         for host in group if script else ():
             if code := subprocess.call([script, host]):
                 raise Exit(
                     FAILED, f"{script} {host} exited with code {code}. Hosts already DRAINED: {', '.join(group)}"
                 )
     show(modes(api, "maintenanceStatus", hosts))
-    if left and given.unsafe_hosts_file:
-        Path(given.unsafe_hosts_file).write_text("\n".join([*left, ""]))
-    if left:
+    if undrained:
         raise Exit(
             FAILED,
-            f"Some jobs would be left with too few tasks, so these hosts were not drained: {', '.join(left)}",
+            f"Some jobs would be left with too few tasks, so these hosts were not drained: {', '.join(undrained)}",
         )
 
 

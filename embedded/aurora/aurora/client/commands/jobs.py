@@ -1,13 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`aurora job`: a function for each command; texts and exit codes as upstream's."""
 
-import collections
 import functools
 import json
-import time
 import webbrowser
 from typing import Any
 
+from ...common.reasons import summarize_reason
 from ...common.states import KEY, TERMINAL
 from ..clusters import clusters
 from ..exit_codes import BAD_PARAMETER, FAILED, TIMEOUT, Exit, tell, wait
@@ -16,6 +15,7 @@ from .terminal import make_safe
 
 SETTLED = ("RUNNING", "KILLING", "RESTARTING", "PREEMPTING", "DRAINING", "PARTITIONED", *TERMINAL)
 UNITS = {"numCpus": ("cpus", ""), "ramMb": ("ram", " MB"), "diskMb": ("disk", " MB"), "numGpus": ("gpus", "")}
+KILL_LIMIT = 254  # seconds for a batch, as in upstream's client
 
 
 def await_state(command: Command, instances: set[int] | None = None) -> None:
@@ -28,6 +28,13 @@ def await_state(command: Command, instances: set[int] | None = None) -> None:
 
     if passed:
         command.watch(f"{command.name} did not reach state {state}", reached, command.options.timeout)
+
+
+def warn_about_sla(tasks: list[Task], doing: str) -> None:
+    """A policy that counts instances was written for the job's present size."""
+    policies = {kind for task in tasks for kind in task["assignedTask"]["task"].get("slaPolicy") or {}}
+    if policies & {"countSlaPolicy", "percentageSlaPolicy"}:
+        tell(f"WARNING: {doing} instances does not change the job's SLA policy. Check that the policy still fits")
 
 
 def create(command: Command) -> None:
@@ -53,6 +60,7 @@ def add(command: Command) -> None:
         raise Exit(
             BAD_PARAMETER, f"{command.options.key} is not an active instance (expected CLUSTER/ROLE/ENV/NAME/INSTANCE)"
         )
+    warn_about_sla([*active.values()], "Adding")
     first, count = max(active) + 1, command.options.count
     key = {"jobKey": command.job, "instanceId": instance}
     call = command.hooked("add_instances", "addInstances", instance_id=instance, count=count)
@@ -82,6 +90,7 @@ def status(command: Command) -> None:
     exact = len(command.parts) == 3 and not set("*?[") & {*command.options.key}
     keys = [dict(zip(KEY, command.parts, strict=True))] if exact else command.matching(command.api)
     jobs: list[dict[str, Any]] = []
+    idle = []
     call = "getTasksStatus" if command.options.write_json else "getTasksWithoutConfigs"
     for key in keys:
         if tasks := command.tasks(key, call):
@@ -95,12 +104,19 @@ def status(command: Command) -> None:
             groups: dict[str, Any] = {"active": [task for task in tasks if task["status"] not in TERMINAL]}
             groups["inactive"] = [task for task in tasks if task["status"] in TERMINAL]
             jobs.append({"job": "/".join([command.cluster, *key.values()]), **groups})
+        else:
+            idle.append(key)
     if command.options.write_json:
         nothing = {"jobspec": command.options.key, "error": "No matching jobs found"}
         print(json.dumps(jobs or nothing, indent=2))
-    elif not jobs:
+        return
+    crons = [job for job in command.crons(idle[0]["role"] if exact else None) if job["key"] in idle] if idle else []
+    for job in crons:
+        name = "/".join([command.cluster, *(job["key"][part] for part in KEY)])
+        tell(f"{name} is a cron job with the schedule {job['cronSchedule']}, and has no tasks at present")
+    if not jobs and not crons:
         raise Exit(BAD_PARAMETER, f"Found no jobs matching {command.options.key}")
-    elif command.options.brief:
+    if command.options.brief:
         show_briefly(jobs)
     else:
         for title, found in ((title, job[title]) for job in jobs for title in ("active", "inactive")):
@@ -126,7 +142,7 @@ def show_briefly(jobs: list[dict[str, Any]]) -> None:
             task, assigned, event = tasks[-1], tasks[-1]["assignedTask"], last_event(tasks[-1])
             ports = ",".join(f"{name}={port}" for name, port in sorted((assigned.get("assignedPorts") or {}).items()))
             failures = sum(one["status"] == "FAILED" for one in tasks)
-            reason = " ".join((task.get("pendingReason") or event.get("message") or "").split())
+            reason = " ".join((task.get("pendingReason") or summarize_reason(task)).split())
             where = [assigned.get("slaveHost") or "-", ports or "-"]
             since = moment(event.get("timestamp", 0))
             rows.append([f"{job['job']}/{instance}", task["status"], since, *where, str(failures), reason])
@@ -179,17 +195,23 @@ def json_of(config: dict[str, Any]) -> Any:
         return executor
 
 
-# --- ending and restarting -------------------------------------------------------------------------------------------
+# --- ending ----------------------------------------------------------------------------------------------------------
 
 
 def kill(command: Command) -> None:
     if command.options.verb == "kill" and command.instances is None:
         text = "The instances list cannot be omitted in a kill command!; use killall to kill all instances"
         raise Exit(BAD_PARAMETER, f"{text}: {command.name}/0,2-5")
-    instances = command.meant("kill", getattr(command.options, "strict", False))
+    instances = command.meant(getattr(command.options, "strict", False))
     if not instances:
-        tell(f"No tasks to kill: instances {spans(command.instances or [])} of {command.name} are not active")
+        if command.instances:
+            tell(f"No tasks to kill: instances {spans(command.instances)} of {command.name} are not active")
+        else:
+            tell(f"No tasks to kill found for job {command.name}")
         return
+    if command.options.verb == "kill":
+        warn_about_sla([*command.active().values()], "Killing")
+    limit = command.options.timeout or KILL_LIMIT
     size, late, message = (
         len(instances) if command.options.no_batching else command.options.batch_size,
         0,
@@ -199,11 +221,11 @@ def kill(command: Command) -> None:
         call = command.hooked("kill_job", "killTasks", instances=batch, message=message)
         command.api.accept(call(job=command.job, instances=batch, message=message))
         try:
-            wait(f"Instances {batch} were not killed", functools.partial(gone, command, batch), command.options.timeout)
+            wait(f"Instances {batch} were not killed", functools.partial(gone, command, batch), limit)
             print(f"Successfully killed instances {batch}", flush=True)
         except Exit as error:
             late += 1
-            if error.code != TIMEOUT or late > (command.options.max_total_failures or 0):
+            if error.code != TIMEOUT or late > command.options.max_total_failures:
                 raise
             tell(str(error))
     if late:
@@ -217,43 +239,3 @@ killall = kill
 
 def gone(command: Command, batch: list[int]) -> bool:
     return not command.tasks(statuses=ACTIVE, instanceIds=batch)
-
-
-def restart(command: Command) -> None:
-    """One batch after another, each until it runs: as new tasks, or as the same where they were only waiting."""
-    options, instances = command.options, command.meant("restart", strict=True)
-    before = {task["assignedTask"]["taskId"] for task in command.tasks()}
-    call = command.hooked("restart", "restartShards", shards=command.instances, restart_settings=options)
-    for batch in (instances[i : i + options.batch_size] for i in range(0, len(instances), options.batch_size)):
-        command.api.accept(call(job=command.job, shardIds=batch))
-        seen: list[str] = []
-        since = time.monotonic()
-
-        def again(tasks: list[Task], batch: list[int] = batch) -> bool:
-            """What is restarted is RUNNING no more once the call is answered."""
-            nonlocal seen, since
-            check_failures(command, [task for task in tasks if task["assignedTask"]["taskId"] not in before])
-            running = [
-                t["assignedTask"]["taskId"] for t in tasks if instance_of(t) in batch and t["status"] == "RUNNING"
-            ]
-            if running != seen:
-                seen, since = running, time.monotonic()
-            return len(running) == len(batch) and time.monotonic() - since >= options.watch_secs
-
-        limit = options.timeout and options.timeout + options.watch_secs
-        command.watch(
-            f"Instances {batch} did not return to RUNNING", again, limit, options.healthcheck_interval_seconds
-        )
-    command.open(command.api.page(*command.job.values()))
-    print(f"Job {command.name} restarted successfully")
-
-
-def check_failures(command: Command, tasks: list[Task]) -> None:
-    """End the restart where more instances have failed than the command line allows; without a limit it goes on."""
-    each, total = command.options.max_per_instance_failures, command.options.max_total_failures
-    if each is None and total is None:
-        return
-    failures = collections.Counter(instance_of(task) for task in tasks if task["status"] == "FAILED")
-    failed = [instance for instance, count in failures.items() if count > (each or 0)]
-    if len(failed) > (total or 0):
-        raise Exit(FAILED, f"Restart failures threshold reached: instances {spans(failed)} failed. Aborting")

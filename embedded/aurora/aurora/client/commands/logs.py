@@ -11,24 +11,22 @@ import time
 from collections.abc import Callable, Iterator
 from typing import Any
 
+from ...common.reasons import summarize_reason
 from ...common.states import TERMINAL
 from ..exit_codes import AUTH, BAD_CONFIG, BAD_PARAMETER, FAILED, Exit, tell
 from ..log_files import Log
 from ..observers import Observer
-from .command import Command, Task, created, group_by_instance, instance_of, last_event, spans
+from .command import Command, Task, created, group_by_instance, id_of, instance_of, is_service, last_event, spans
 from .terminal import Lines, make_safe
 from .updates import GOING, summaries
 
 PAUSE = 1.0  # seconds between two requests for news
 BRIEF = 60_000  # milliseconds: a retry that is killed this early may not have crashed yet
-
-
-def id_of(task: Task) -> str:
-    return task["assignedTask"]["taskId"]
+CRASHES = ("FAILED", "FINISHED")  # of a service, which must not end
 
 
 def describe(task: Task) -> str:
-    reason = last_event(task).get("message")
+    reason = summarize_reason(task)
     return f"{task['status']}{f' ({reason})' if reason else ''}"
 
 
@@ -38,7 +36,7 @@ def is_placed(task: Task) -> bool:
 
 def was_cut_short(task: Task, before: Task) -> bool:
     """Return whether task retried a crash and was killed early, as in a rollback."""
-    if (task.get("ancestorId"), before["status"]) != (id_of(before), "FAILED") or task["status"] != "KILLED":
+    if task.get("ancestorId") != id_of(before) or before["status"] not in CRASHES or task["status"] != "KILLED":
         return False
     times = {event["status"]: event["timestamp"] for event in reversed(task["taskEvents"])}
     return times.get("KILLING", last_event(task)["timestamp"]) - times.get("ASSIGNED", created(task)) < BRIEF
@@ -53,7 +51,7 @@ def has_started(task: Task) -> bool:
 def find_previous(tasks: list[Task]) -> Task | None:
     """Return the task for --previous, among the tasks of one instance."""
     current = tasks[-1]
-    if current["status"] == "FAILED" and current["assignedTask"]["task"].get("isService"):
+    if current["status"] in CRASHES and is_service(current):
         return current  # it has no successor, because a rollback has removed the instance
     ended = [task for task in tasks[:-1] if has_started(task)]
     if len(ended) > 1 and was_cut_short(ended[-1], ended[-2]):

@@ -11,9 +11,9 @@ import warnings
 from typing import Any, Callable
 
 from ... import VERSION
-from . import cron, first_client, jobs, logs, quota, tasks, updates, uptime
+from . import cron, first_client, jobs, logs, quota, restarts, reverts, tasks, updates, uptime
 from .command import Command
-from .program import Commands, run
+from .program import Commands, run, selection
 
 MARK = "AURORA_CLIENT_STARTED_AGAIN"
 
@@ -36,7 +36,8 @@ COMMANDS: dict[str, Callable[[Command], None]] = {
     "job killall": jobs.killall,
     "job list": jobs.list_,
     "job open": jobs.open_,
-    "job restart": jobs.restart,
+    "job restart": restarts.restart,
+    "job revert": reverts.revert,
     "job status": jobs.status,
     "quota get": quota.get,
     "sla get-job-uptime": uptime.job_uptime,
@@ -98,7 +99,7 @@ def begin() -> None:
 
 def main() -> None:
     types: dict[str, Callable[[str], Any]] = {"number": int, "positive": positive, "binding": binding}
-    types |= {"lines": lines, "durations": uptime.durations, "percentiles": uptime.percentiles}
+    types |= {"lines": lines, "selection": selection, "durations": uptime.durations, "percentiles": uptime.percentiles}
     table = json.loads(pkgutil.get_data(__package__, "commands.json") or b"")
     listed: Commands = {}
     known = {name: s | ({"type": types[s["type"]]} if "type" in s else {}) for name, s in table["arguments"].items()}

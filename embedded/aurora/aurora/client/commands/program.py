@@ -2,6 +2,7 @@
 """What `aurora` and `aurora-admin` share: the command line with its help, and how a program ends."""
 
 import argparse
+import contextlib
 import json
 import logging
 import os
@@ -10,7 +11,7 @@ import re
 import sys
 import textwrap
 from collections.abc import Sequence
-from typing import Any, Callable, NoReturn
+from typing import Any, Callable, NoReturn, TextIO
 
 from ... import VERSION
 from ...common import shell
@@ -20,6 +21,49 @@ from . import completion
 Commands = dict[str, tuple[Callable[[argparse.Namespace], object], dict[str, Any]]]
 COMPLETION = {"help": "Print the script for Bash completion.", "more": 'For ~/.bashrc: eval "$(aurora completion)"'}
 WIDTH = 100
+ENDLESS = ("logs",)  # commands that only print, and end when nobody reads any more
+
+
+def discard(stream: TextIO) -> None:
+    """Send the stream's further output nowhere, including Python's own flush at the end."""
+    os.dup2(os.open(os.devnull, os.O_WRONLY), stream.fileno())
+
+
+class Output:
+    """A stream that outlives its reader, so that `| head` neither stops a change halfway nor hides its exit code."""
+
+    def __init__(self, stream: TextIO) -> None:
+        self.stream = stream
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self.stream, name)
+
+    def write(self, text: str) -> int:
+        try:
+            self.stream.write(text)
+        except BrokenPipeError:
+            discard(self.stream)
+        return len(text)
+
+    def flush(self) -> None:
+        try:
+            self.stream.flush()
+        except BrokenPipeError:
+            discard(self.stream)
+
+
+def outlive_readers(stack: contextlib.ExitStack) -> None:
+    if sys.stdout:  # None if the shell has closed it
+        stack.enter_context(contextlib.redirect_stdout(Output(sys.stdout)))
+    if sys.stderr:
+        stack.enter_context(contextlib.redirect_stderr(Output(sys.stderr)))
+
+
+def selection(text: str) -> str:
+    """Return an argument that selects something. Schedulers take an empty one for everything."""
+    if not text.replace(",", " ").strip():
+        raise argparse.ArgumentTypeError("must not be empty")
+    return text.strip()
 
 
 class Parser(argparse.ArgumentParser):
@@ -88,20 +132,25 @@ def run(prog: str, commands: Commands, read: Callable[[list[str]], list[str]] = 
     """The program. read translates a legacy command line."""
     parser, words = make_parser(prog, commands), sys.argv[1:]
     shell.answer_bash(parser, completion.list_values)
+    only_prints, output = True, contextlib.ExitStack()  # as --help does
     try:
         try:
             options = parser.parse_args(read([*words[1:], "--help"] if words[:1] == ["help"] else words))
+            if not (only_prints := options.verb in ENDLESS):
+                outlive_readers(output)
             options.run(options)
         finally:
             print(end="", flush=True)
     except Exit as error:
         print(error, file=sys.stderr)
         sys.exit(error.code)
-    except OSError as error:  # of the output, which Python's own flush at the end must not meet again
-        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
-        sys.exit(0 if isinstance(error, BrokenPipeError) else f"{prog}: {error}")  # who reads may have read enough
+    except OSError as error:  # of the output
+        discard(sys.stdout)
+        sys.exit(0 if only_prints and isinstance(error, BrokenPipeError) else f"{prog}: {error}")
     except KeyboardInterrupt:
         sys.exit(INTERRUPTED)  # as shells say it
     except Exception as error:
         logging.exception("unexpected error: %s", error)
         sys.exit(UNKNOWN)
+    finally:
+        output.close()

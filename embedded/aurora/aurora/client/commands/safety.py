@@ -50,8 +50,11 @@ def show(fates: list[uptime.Fate], hosts: list[str]) -> None:
 
 def list_safe(api: Api, given: Options) -> None:
     default, wanted = (given.percentage, given.duration), overrides(given.override_file)
-    chosen = names(given.include_hosts, given.include_file) if given.include_hosts or given.include_file else None
-    left = names(given.exclude_hosts, given.exclude_file) if given.exclude_hosts or given.exclude_file else []
+    chosen, left = None, []
+    if (given.include_hosts, given.include_file) != (None, None):
+        chosen = names(given.include_hosts, given.include_file)
+    if given.exclude_hosts or given.exclude_file:
+        left = names(given.exclude_hosts, given.exclude_file, may_be_empty=True)
     domain = uptime.Domain(api, given.min_job_instance_count, chosen)
     for group in groups([host for host in domain.hosts() if chosen is None or host in chosen], given.grouping):
         fates = domain.without({*group}, wanted, default)

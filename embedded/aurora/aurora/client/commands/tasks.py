@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from ..clusters import entry_of
-from ..exit_codes import BAD_CONFIG, BAD_PARAMETER, Exit
+from ..exit_codes import BAD_CONFIG, BAD_PARAMETER, Exit, tell
 from .command import LIVE, Command, Task, parse
 
 NO_SHELL = "This account is currently not available"  # what nologin says, the shell of roles such as www-data
@@ -65,6 +65,12 @@ def known_hosts(host: str, options: list[str]) -> list[str]:
     return ["-o", "StrictHostKeyChecking=accept-new"] if "stricthostkeychecking ask\n" in decided else []
 
 
+def advise_on_login(command: Command) -> str:
+    user = command.options.ssh_user or command.job["role"]
+    remedy = "load a key that the agents accept" if user == "root" else "name your user on the agents with --ssh-user"
+    return f"This command needs an SSH login on the agents: {remedy}. Without one, use `aurora task logs`"
+
+
 def run(command: Command) -> None:
     """The command on all hosts; each line of what it prints begins with its host."""
 
@@ -86,7 +92,7 @@ def run(command: Command) -> None:
             shut_out = shut_out or without_shell or (done.returncode == 255 and "Permission denied" in done.stdout)
     if closed:
         user = command.options.ssh_user or command.job["role"]
-        remedy = f". Login as {user} was denied: use a different user, for example --ssh-user=root" if shut_out else ""
+        remedy = f". Login as {user} was denied. {advise_on_login(command)}" if shut_out else ""
         raise Exit(255, f"{closed} of {len(tasks)} hosts could not be reached over SSH{remedy}")
 
 
@@ -112,7 +118,9 @@ def ssh(command: Command) -> None:
     process = subprocess.Popen([*call, login(command, task), inside(command, task, options.text or "bash")])
     if options.pid_file:
         Path(options.pid_file).write_text(str(process.pid))
-    sys.exit(process.wait())
+    if (code := process.wait()) == 255:  # of ssh itself
+        tell(advise_on_login(command))
+    sys.exit(code)
 
 
 def place(command: Command, text: str) -> str:
@@ -136,4 +144,6 @@ def place(command: Command, text: str) -> str:
 def scp(command: Command) -> None:
     options, paths = words(command.options.scp_options), [place(command, text) for text in command.options.paths]
     host = next((path.partition("@")[2].partition(":")[0] for path in paths if "@" in path.partition(":")[0]), "")
-    sys.exit(subprocess.call(["scp", "-O", *options, *(known_hosts(host, []) if host else []), *paths]))
+    if (code := subprocess.call(["scp", "-O", *options, *(known_hosts(host, []) if host else []), *paths])) and host:
+        tell("This command needs an SSH login of the job's role on the agent. Without one, use `aurora task logs`")
+    sys.exit(code)

@@ -11,11 +11,12 @@ import uuid
 from pathlib import Path
 from typing import Any
 
-from ...common.states import KEY
+from ...common.states import KEY, TERMINAL
 from ..client import words
-from ..exit_codes import BAD_PARAMETER, FAILED, UNKNOWN, Exit
+from ..exit_codes import BAD_PARAMETER, FAILED, UNKNOWN, Exit, tell
 from ..job_files import same
-from .command import Command, moment, parse, spans
+from . import failures
+from .command import Command, Task, created, has_been, last_event, moment, parse, spans
 from .jobs import json_of
 
 ENDS = {"ROLLED_FORWARD": 0, "ROLLED_BACK": FAILED, "ABORTED": FAILED, "FAILED": UNKNOWN, "ERROR": UNKNOWN}
@@ -37,7 +38,7 @@ def request(command: Command, loaded: Any, key: dict[str, str] | None = None) ->
     """The JobUpdateRequest of a job, with the texts of running tasks where they mean the same."""
     from ..job_files import describe  # here, because most commands need no job schema
 
-    if "cron_schedule" in loaded.data and command.options.verb == "start":
+    if "cron_schedule" in loaded.data:
         raise Exit(FAILED, 'Cron jobs may only be updated with "aurora cron schedule" command')
     made = command.configuration(loaded)
     settings = command.made(describe.settings, loaded.data, command.instances)
@@ -85,11 +86,38 @@ def differences(old: list[str], new: list[str], file: str) -> str:
     return done.stdout
 
 
+def cron_lines(job: dict[str, Any]) -> list[str]:
+    about = {name: job.get(name) for name in ("cronSchedule", "instanceCount")}
+    about["cronCollisionPolicy"] = job.get("cronCollisionPolicy") or "KILL_EXISTING"
+    return [*json.dumps(about, indent=2).splitlines(), *lines(job["taskConfig"])]
+
+
+def diff_cron(command: Command, loaded: Any, key: dict[str, str]) -> None:
+    """Compare with the scheduler's template, because getJobUpdateDiff refuses cron jobs."""
+    made = command.configuration(loaded)
+    old = next((job for job in command.crons(key["role"]) if job["key"] == key), None)
+    config = same.kept({**made["taskConfig"], "job": key}, [old["taskConfig"]] if old else [])
+    description = {**made, "key": key, "taskConfig": config}
+    local = command.api.call("populateJobConfig", FAILED, description=description)["taskConfig"]
+    new = cron_lines({**made, "taskConfig": local})
+    print("Scheduling this cron job will:")
+    if not old:
+        print(f"create it, with the schedule {made['cronSchedule']}")
+    elif cron_lines(old) == new:
+        print("not change it")
+    else:
+        print(f"change it from its next run\nwith diff:\n\n{differences(cron_lines(old), new, str(command.file))}")
+
+
 def diff(command: Command) -> None:
     key = command.job
     if command.options.source:
         command.cluster, key, _none = parse(command.options.source, instances=False)
-    wanted = request(command, command.read(), key)
+    loaded = command.read()
+    if "cron_schedule" in loaded.data:
+        diff_cron(command, loaded, key)
+        return
+    wanted = request(command, loaded, key)
     job = {"key": key, "owner": wanted["taskConfig"]["owner"], "instanceCount": wanted["instanceCount"]}
     description = {**job, "taskConfig": wanted["taskConfig"]}
     local = command.api.call("populateJobConfig", FAILED, description=description)["taskConfig"]
@@ -115,26 +143,52 @@ def key_of(command: Command) -> dict[str, Any]:
 
 
 def start(command: Command) -> None:
-    loaded, ours = command.read(), {"key": CLIENT_ID, "value": str(uuid.uuid4())}
-    wanted, message = request(command, loaded), command.options.message
-    if command.options.strict:
-        command.meant("update", strict=True)
+    loaded = command.read()
+    wanted = request(command, loaded)
+    if command.options.strict and (absent := {*(command.instances or ())} - {*command.active()}):
+        tell(f"Instances {spans(absent)} are not active. --strict does not stop an update, as in Apache's client")
     for group in show_change(command, wanted):
         print(f"update instances: {spans(members(group))}")
+    key = begin(command, wanted, command.options.message, loaded)
+    if key and command.options.wait:
+        follow(command, key)
+
+
+def begin(command: Command, wanted: dict[str, Any], message: str | None, loaded: Any = None) -> dict[str, Any] | None:
+    """Start an update. Return its key, or None if it would change nothing."""
+    ours = {"key": CLIENT_ID, "value": str(uuid.uuid4())}
     given = {"message": message, "instances": command.instances, "metadata": {CLIENT_ID: ours["value"]}}
     call = command.hooked("start_job_update", "startJobUpdate", loaded, **given)
     response = call(request={**wanted, "metadata": [ours]}, message=message)
     result = command.api.content(response)
     if "key" not in result and response.get("responseCode") == "OK":
         print(words(response) or "Job is unchanged by proposed update.")
-        return
+        return None
     if ours not in (result.get("updateSummary") or {}).get("metadata", []):  # else an earlier attempt has begun it
         command.api.accept(response)
     page = command.api.page(*command.job.values(), "update", result["key"]["id"])
     print(f"Job update has started. View your update progress at {page}", flush=True)
     command.open(page)
-    if command.options.wait:
-        follow(command, result["key"])
+    return result["key"]
+
+
+def find_failures(command: Command, update: dict[str, Any]) -> list[Task]:
+    """Return the tasks that ended by themselves during an update, the likely cause of its failure first."""
+    state, desired = update["update"]["summary"]["state"], update["update"]["instructions"].get("desiredState")
+    begun, ended = state["createdTimestampMs"], state["lastModifiedTimestampMs"]
+    turn = min((e["timestampMs"] for e in update["updateEvents"] if e["status"] == "ROLLING_BACK"), default=ended)
+    version = lines(desired["task"]) if desired else None
+    new, old = list[Task](), list[Task]()
+    for task in command.tasks(call="getTasksStatus", statuses=TERMINAL):
+        end = last_event(task).get("timestamp", 0)
+        if created(task) < begun or end > ended or has_been(task, "KILLING"):
+            continue
+        if lines(task["assignedTask"]["task"]) == version:
+            new.append(task)
+        elif end > turn:  # the rollback has failed too; before the turn, the old version is not the update's doing
+            old.append(task)
+    new.sort(key=lambda task: abs(turn - last_event(task).get("timestamp", 0)))
+    return new + old
 
 
 def follow(command: Command, key: dict[str, Any], wanted: str = "ROLLED_FORWARD") -> None:
@@ -149,10 +203,12 @@ def follow(command: Command, key: dict[str, Any], wanted: str = "ROLLED_FORWARD"
             print(f"Current state {shown}", flush=True)
         command.report(command.tasks(statuses=["PENDING"]))
     if shown != wanted:
-        reasons = [event["message"] for event in details(command, key)["updateEvents"] if event.get("message")]
+        update = details(command, key)
+        reasons = [event["message"] for event in update["updateEvents"] if event.get("message")]
         code = FAILED if wanted == "ROLLED_BACK" and shown == "ROLLED_FORWARD" else ENDS[shown] or FAILED
         why = f": {'; '.join(reasons)}" if reasons else ""
-        raise Exit(code, f"Update {key['id']} is {shown}{why}")
+        causes = failures.explain(command, find_failures(command, update))
+        raise Exit(code, "\n".join([f"Update {key['id']} is {shown}{why}", *causes]))
 
 
 def wait(command: Command) -> None:
@@ -179,6 +235,8 @@ def summary(command: Command, update: Update) -> dict[str, Any]:
 
 
 def list_(command: Command) -> None:
+    if command.parts[:1] == [""]:  # the scheduler would list all roles
+        raise Exit(BAD_PARAMETER, f"The role in {command.options.key} is empty. For all roles, use {command.cluster}")
     states = [state for group in command.options.status for state in GROUPS.get(group, [group])]
     query: dict[str, Any] = {"updateStatuses": states, "user": command.options.user}
     if len(command.parts) == 3:

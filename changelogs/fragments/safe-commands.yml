@@ -1,0 +1,14 @@
+---
+minor_changes:
+  - "``aurora job revert KEY`` shows the difference to the version before the last successful update, and rolls to it. It needs no job file."
+  - A failed update or restart prints the instance, the reason and the end of its standard error, also in the module ``aurora_job``.
+    "Out of memory" is said in those words, with the job's limit.
+bugfixes:
+  - "``aurora job restart`` and ``aurora_job`` watch each batch for 30 seconds (``--watch-secs``, ``watch_secs``), stop at the first failure, and fail.
+    Before, a restart could end all instances and report success."
+  - An empty selection no longer means everything, and ``aurora-admin prune_tasks`` sends nothing if no task matches.
+    Before, the upstream scheduler then deleted all tasks of the cluster.
+  - A closed pipe no longer stops a command halfway with exit code 0. A kill gives up after 254 seconds for a batch.
+    ``host_drain`` writes ``--unsafe_hosts_file`` after a time-out too.
+  - As with Apache's clients, killing or restarting a job without tasks succeeds, ``update start --strict`` accepts a new job, ``job diff`` compares cron jobs,
+    and ``aurora-admin`` accepts ``-v``, ``-q`` and the logging flags.

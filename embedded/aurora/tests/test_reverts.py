@@ -1,0 +1,95 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`aurora job revert`, on a scheduler in the same process. A version is the number of seconds that the job sleeps."""
+
+import re
+
+import pytest
+import test_commands
+from test_commands import KEY, ok
+
+run, world = test_commands.run, test_commands.world
+
+
+def versions(world):
+    tasks = [task["assignedTask"] for task in world.scheduler.tasks("RUNNING")]
+    return {task["instanceId"]: int(re.search(r"sleep (\d+)", str(task["task"]))[1]) for task in tasks}
+
+
+def deploy(run, version, count, only=""):
+    run.write(seconds=version, instances=count)
+    return run("update", "start", "--wait", KEY + only, "jobs.aurora")
+
+
+def test_revert_shows_the_difference_and_needs_no_file(run, world, tmp_path):
+    for version in (1, 2):
+        ok(deploy(run, version, 2))
+    (tmp_path / "jobs.aurora").unlink()
+    shown = ok(run("job", "revert", KEY, "--dry-run"))
+    assert re.search(
+        r'update instances: \[0-1\]\n.*\n-\s+"cmdline": "sleep 2",\n\+\s+"cmdline": "sleep 1",\n', shown, re.S
+    )
+    assert versions(world) == {0: 2, 1: 2}
+    out = ok(run("job", "revert", KEY))
+    assert (out.startswith(shown), out.endswith(f"ROLLED_FORWARD\nJob {KEY} reverted successfully\n")) == (True, True)
+    assert versions(world) == {0: 1, 1: 1}
+    ok(run("job", "revert", KEY))
+    assert versions(world) == {0: 2, 1: 2}
+
+
+@pytest.mark.parametrize(
+    ("history", "former"),
+    [
+        pytest.param([(1, 2), (2, 4)], {0: 1, 1: 1}, id="grown"),
+        pytest.param([(1, 3), (2, 1)], {0: 1, 1: 1, 2: 1}, id="shrunk"),
+        pytest.param([(1, 2), (1, 4)], {0: 1, 1: 1}, id="only grown"),
+        pytest.param([(1, 3), (1, 1)], {0: 1, 1: 1, 2: 1}, id="only shrunk"),
+        pytest.param([(1, 3), (2, 3, "/1")], {0: 1, 1: 1, 2: 1}, id="canary"),
+        pytest.param([(1, 3), (2, 3, "/0"), (2, 3)], {0: 1, 1: 1, 2: 1}, id="canary and then all"),
+        pytest.param([(1, 3), (2, 3, "/0"), (3, 4)], {0: 2, 1: 1, 2: 1}, id="two versions before"),
+        pytest.param([(1, 2), (2, 2, "/0"), (3, 2, "/1")], {0: 2, 1: 1}, id="another version beside"),
+        pytest.param([(1, 2), (2, 2), "add {}/0 1"], {0: 1, 1: 1, 2: 1}, id="added since"),
+        pytest.param([(1, 3), (2, 3), "kill {}/1"], {0: 1, 2: 1}, id="killed since"),
+    ],
+)
+def test_what_returns(run, world, history, former):
+    for step in history:
+        ok(run("job", *step.format(KEY).split()) if isinstance(step, str) else deploy(run, *step))
+        world.turns()
+    ok(run("job", "revert", KEY))
+    assert versions(world) == former
+
+
+def test_revert_that_fails_explains_itself(run, world):
+    for version in (1, 2):
+        ok(deploy(run, version, 2))
+    world.fate = lambda task: "TASK_FAILED" if "sleep 1" in str(task["assignedTask"]["task"]) else "TASK_RUNNING"
+    code, out, err = run("job", "revert", KEY)
+    assert (code, "successfully" in out, "\nInstance 0 FAILED on h1: " in err) == (4, False, True)
+    assert versions(world) == {0: 2, 1: 2}
+
+
+def test_without_a_former_version_nothing_changes(run, world):
+    def refusal():
+        before = versions(world)
+        code, out, err = run("job", "revert", KEY)
+        assert (code != 0, out, versions(world)) == (True, "", before)
+        return err
+
+    assert "has no active tasks" in refusal()
+    ok(run("job", "create", "--wait-until=RUNNING", KEY, "jobs.aurora"))
+    assert "remembers no successful update" in refusal()
+    ok(run("job", "killall", KEY))
+    ok(deploy(run, 1, 2))
+    assert "has no version before its last successful update" in refusal()
+    run.write(seconds=2)
+    ok(run("update", "start", KEY, "jobs.aurora"))
+    assert "run `aurora update rollback`" in refusal()
+
+
+def test_update_that_was_rolled_back_is_skipped(run, world):
+    for version in (1, 2):
+        ok(deploy(run, version, 2))
+    world.fate = lambda task: "TASK_FAILED" if "sleep 3" in str(task["assignedTask"]["task"]) else "TASK_RUNNING"
+    assert deploy(run, 3, 2)[0] == 4
+    code, _out, err = run("job", "revert", KEY)
+    assert (code, "Skipping the later update" in err, versions(world)) == (0, True, {0: 1, 1: 1})
