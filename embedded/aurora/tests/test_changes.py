@@ -114,6 +114,11 @@ def test_update_to_what_does_not_run_is_rolled_back(cluster, run):
     assert "not change instances: [0-2]" in run("job", "diff", KEY, run.write("sleep 301"))
 
 
+def test_revert_returns_to_the_version_before(cluster, run):
+    assert run("job", "revert", KEY).endswith("reverted successfully\n")
+    assert "not change instances: [0-2]" in run("job", "diff", KEY, run.write("sleep 300"))
+
+
 def test_instances_are_added_and_killed(cluster, run):
     run("job", "add", "--wait-until=RUNNING", f"{KEY}/0", 1)
     assert sorted(running(cluster)) == [0, 1, 2, 3]
