@@ -26,7 +26,7 @@ PACKAGES = {
 }
 ENTRY_POINTS = """\
 [console_scripts]
-aurora = aurora.client.commands.main:begin
+aurora = aurora.client.commands.start:begin
 aurora-admin = aurora.client.commands.admin:main
 aurora_admin = aurora.client.commands.admin:main
 """

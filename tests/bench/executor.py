@@ -90,7 +90,10 @@ def main() -> None:
         subprocess.run([sys.executable, AURORA / "build.py", name], check=True, stdout=subprocess.DEVNULL)
         (package,) = Path(name).glob("aurora-executor_*.deb")
         subprocess.run(["dpkg-deb", "-x", package, name], check=True)
-        found = {"this executor": median(["/usr/bin/python3", f"{name}/usr/share/aurora/bin/thermos_executor.pex"])}
+        program = f"{name}/usr/share/aurora/bin/thermos_executor.pex"
+        compiler = ["/usr/bin/python3", "-P", "-m", "aurora.common.bytecode"]  # as at an installation
+        subprocess.run([*compiler, program], env={"PYTHONPATH": program}, check=True)
+        found = {"this executor": median(["/usr/bin/python3", program])}
     if upstream := os.environ.get("UPSTREAM_EXECUTOR"):
         found["Apache Aurora's"] = median(shlex.split(upstream))
     for name, one in found.items():

@@ -4,7 +4,6 @@
 import contextlib
 import http.client
 import json
-import marshal
 import os
 import signal
 import socket
@@ -15,8 +14,6 @@ import time
 import urllib.error
 import urllib.parse
 import urllib.request
-import zipfile
-from importlib.util import MAGIC_NUMBER, source_hash
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -53,16 +50,6 @@ def unpack(pattern, target, remedy):
     subprocess.run(["dpkg-deb", "-x", str(found[-1]), str(target)], check=True)
 
 
-def add_bytecode(program):
-    """Add the bytecode of our own modules to a program's archive. Python cannot cache it there, and compiling is a third of each start."""
-    unchecked = (1).to_bytes(4, "little")  # PEP 552
-    with zipfile.ZipFile(program, "a") as archive:
-        for name in [name for name in archive.namelist() if name.startswith("aurora/") and name.endswith(".py")]:
-            source = archive.read(name)
-            code = compile(source, f"{program}/{name}", "exec", dont_inherit=True)
-            archive.writestr(f"{name}c", MAGIC_NUMBER + unchecked + source_hash(source) + marshal.dumps(code))
-
-
 @pytest.fixture(scope="session")
 def installed(tmp_path_factory):
     """A directory with the three packages unpacked, freshly built from this tree."""
@@ -73,8 +60,14 @@ def installed(tmp_path_factory):
     subprocess.run(["/usr/bin/python3", str(SOURCE / "build.py"), str(out), "--downloads", DOWNLOADS], check=True)
     for package in out.glob("*.deb"):
         subprocess.run(["dpkg-deb", "-x", str(package), str(root)], check=True)
-    for program in [root / "usr/sbin/aurora-scheduler", *(root / "usr/share/aurora/bin").iterdir()]:
-        add_bytecode(program)
+    programs = [root / "usr/sbin/aurora-scheduler", *(root / "usr/share/aurora/bin").iterdir()]
+    compiler = [
+        "/usr/bin/python3",
+        "-P",
+        "-m",
+        "aurora.common.bytecode",
+    ]  # as in postinst, which also changes the computer
+    subprocess.run([*compiler, *programs], env={"PYTHONPATH": programs[0]}, check=True)
     return root
 
 

@@ -156,7 +156,7 @@ def test_program_runs_without_the_libraries_of_the_clients(installed, tmp_path, 
     command = ["/usr/bin/python3", "-S", "-c", PROGRAM, installed / name]
     environment = {"PYTHONPATH": str(tmp_path), "PATH": "/usr/bin:/bin"}
     done = subprocess.run(command, capture_output=True, text=True, check=False, env=environment)
-    assert (done.returncode, done.stdout.strip()) == (0, str(installed / name / "kazoo/client.py")), done.stderr
+    assert (done.returncode, done.stdout.strip()) == (0, str(installed / name / "kazoo/client.pyc")), done.stderr
 
 
 def test_users_of_the_clients_have_kazoo():

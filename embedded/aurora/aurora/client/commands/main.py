@@ -4,18 +4,13 @@
 import argparse
 import functools
 import json
-import os
 import pkgutil
-import sys
-import warnings
 from typing import Any, Callable
 
 from ... import VERSION
 from . import cron, first_client, jobs, logs, quota, restarts, reverts, tasks, updates, uptime
 from .command import Command
 from .program import Commands, run, selection
-
-MARK = "AURORA_CLIENT_STARTED_AGAIN"
 
 
 def config_list(command: Command) -> None:
@@ -79,22 +74,6 @@ def binding(text: str) -> tuple[str, str]:
     if not (name.strip() and equals):
         raise argparse.ArgumentTypeError(f"expected NAME=VALUE, got {text}")
     return name.strip(), value
-
-
-def begin() -> None:
-    """The installed program. Job files read the same each time: sets have one order, and bytes in a text are a mistake."""
-    if MARK not in os.environ:
-        settings = {**os.environ, MARK: os.environ.get("PYTHONHASHSEED", "")}
-        arguments = sys.orig_argv[1:]
-        if arguments[0] == "-E":  # pipx adds it, and Python would then ignore the seed too
-            del arguments[0]
-            settings = {name: value for name, value in settings.items() if not name.startswith("PYTHON")}
-        os.execve(sys.executable, [sys.executable, "-b", *arguments], {**settings, "PYTHONHASHSEED": "0"})
-    os.environ.pop("PYTHONHASHSEED", None)  # which is nothing for programs that are started from here
-    if before := os.environ.pop(MARK):
-        os.environ["PYTHONHASHSEED"] = before
-    warnings.simplefilter("ignore", BytesWarning)  # outside of job files
-    main()
 
 
 def main() -> None:

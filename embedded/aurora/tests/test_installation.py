@@ -1,0 +1,41 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What dpkg makes of the clients' package, in a root directory of its own."""
+
+import os
+import subprocess
+import zipfile
+
+import pytest
+from conftest import DOWNLOADS, SOURCE
+
+pytestmark = pytest.mark.system
+# Runs before the program in each Python that starts.
+SPY = """
+import sys
+print("start", file=sys.stderr)
+sys.addaudithook(lambda event, details: event == "compile" and ".pex/" in str(details[1]) and print("compile", file=sys.stderr))
+"""
+
+
+def test_installed_client_starts_once_from_byte_code(tmp_path):
+    root, program = tmp_path / "root", tmp_path / "root/usr/share/aurora/bin/kaurora.pex"
+    (root / "var/lib/dpkg").mkdir(parents=True)
+    subprocess.run(["/usr/bin/python3", SOURCE / "build.py", tmp_path, "--downloads", DOWNLOADS], check=True)
+    dpkg = ["dpkg", f"--root={root}", f"--log={tmp_path}/log", "--force-depends,script-chrootless"]
+    environment = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin"}
+    (tmp_path / "sitecustomize.py").write_text(SPY)
+
+    def spy():
+        settings = {**os.environ, "PYTHONPATH": str(tmp_path)}
+        return subprocess.run(
+            [program, "version"], env=settings, capture_output=True, text=True, check=True
+        ).stderr.split()
+
+    subprocess.run([*dpkg, "--unpack", *tmp_path.glob("aurora-tools_*.deb")], env=environment, check=True)
+    assert not any(name.endswith(".pyc") for name in zipfile.ZipFile(program).namelist())
+    assert "compile" in spy()
+    subprocess.run([*dpkg, "--configure", "aurora-tools"], env=environment, check=True)
+    assert spy() == ["start"]
+    (root / "usr/share/doc/aurora-tools/copyright").write_text("changed")
+    verified = subprocess.run([*dpkg, "--verify"], env=environment, capture_output=True, text=True, check=False).stdout
+    assert (".pex" in verified, "copyright" in verified) == (False, True)
