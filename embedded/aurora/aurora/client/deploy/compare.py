@@ -197,6 +197,6 @@ def quotas(
             for name, value in amounts.items()
             if old.get(name, 0) != value
         ]
-        state = (UPDATE if any(old.values()) else CREATE) if said else SAME
+        state = (UPDATE if any(old.values()) else CREATE) if said or role not in has else SAME
         rows.append(Row(role, "quota", state, ", ".join(said)))
     return rows

@@ -146,17 +146,18 @@ class Cluster:
             self.quota_answers[role] = self.api.request("getQuota", ownerRole=role)
         return self.quota_answers[role]
 
-    def is_embedded(self, role: str) -> bool:
-        """Return whether the scheduler is the embedded one: only that adds a message to a quota."""
-        return bool(words(self.ask_quota(role)))
+    def is_embedded(self) -> bool:
+        """Return whether the scheduler is the embedded one: only that adds a message where a role has no quota."""
+        return bool(words(self.ask_quota("role-without-quota")))
 
     def quotas(self, wanted: dict[str, Plain]) -> list[compare.Row]:
         has, refused = {}, {}
         for role in wanted:
             response = self.ask_quota(role)
-            if response.get("responseCode") != "OK" or words(response):  # the embedded scheduler has no quotas
+            if response.get("responseCode") != "OK" or "not support" in words(response):  # embedded, up to 1.0.0
                 refused[role] = refusal(response)
-            has[role] = amounts(self.api.content(response).get("quota") or {})
+            elif not words(response):
+                has[role] = amounts(self.api.content(response).get("quota") or {})
         return compare.quotas({role: quota["amounts"] for role, quota in wanted.items()}, has, refused)
 
     def select(self, read: Plain, seen: compare.Seen, only: list[str], remove: list[str]) -> list[list[str]]:
@@ -236,7 +237,7 @@ class Cluster:
 
     def check_call(self, row: compare.Row, step: Plain) -> compare.Row:
         """Return the row, or another one if the scheduler would refuse the call or find nothing to do."""
-        embedded = self.is_embedded(row.key.partition("/")[0])
+        embedded = self.is_embedded()
         if "description" in step:
             why = "" if embedded else refusals.check_job(step["description"], self.limits)
         else:
@@ -258,10 +259,11 @@ class Cluster:
         for key, step in steps.items():
             by_role.setdefault(key.partition("/")[0], {})[key] = step
         for role, mine in by_role.items():
-            if self.is_embedded(role):
+            unlimited = bool(words(self.ask_quota(role)))  # in the embedded scheduler, until it gets a quota
+            if unlimited and role not in mine:
                 continue
             answer, quota = self.api.content(self.api.accept(self.ask_quota(role))), mine.pop(role, None)
-            old = quota_use.read_amounts(answer.get("quota") or {})
+            old = quota_use.read_amounts(answer.get("prodSharedConsumption" if unlimited else "quota") or {})
             new = tuple(quota["amounts"][name] for name in quota_use.NAMES) if quota else old
             highest = quota_use.take_larger(old, new)
             jobs = {
