@@ -39,6 +39,7 @@
     - name: Compare the job files with the cluster and apply the differences
       aurora.cluster.aurora_jobs:
         src: "{{ 'jobs_from' | aurora.cluster._read }}"
+        may_read: "{{ 'jobs_may_read' | aurora.cluster._read }}"
         cluster: "{{ __cluster }}"
         bind: "{{ 'jobs_bind' | aurora.cluster._read }}"
         environment: "{{ 'jobs_environment' | aurora.cluster._read }}"
@@ -46,6 +47,7 @@
           max_tasks_per_job: "{{ hostvars[__scheduler].aurora_scheduler_options.max_tasks_per_job | default(omit) }}"
           max_update_instance_failures: "{{ hostvars[__scheduler].aurora_scheduler_options.max_update_instance_failures | default(omit) }}"
         only: "{{ 'jobs_only' | aurora.cluster._read or [] }}"
+        raise_quotas: "{{ 'jobs_raise_quotas' | aurora.cluster._read }}"
         remove: "{{ 'jobs_remove' | aurora.cluster._read }}"
         at_once: "{{ 'jobs_at_once' | aurora.cluster._read }}"
         keep_going: "{{ 'jobs_keep_going' | aurora.cluster._read }}"

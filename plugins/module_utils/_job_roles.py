@@ -11,6 +11,7 @@ import grp
 import json
 import os
 import pwd
+import shutil
 import stat
 from collections.abc import Callable, Collection, Mapping
 from pathlib import Path
@@ -21,6 +22,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._ownership import r
 # The executor and the observer read these paths too: embedded/aurora/aurora/common/job_roles.py.
 DIRECTORY = "/etc/aurora-cluster/job-roles"
 ROLES, LOGINS, SECRETS = (f"{DIRECTORY}/{name}" for name in ("roles.json", "logins.json", "secrets"))
+COMMENT = "Aurora job role"  # of the users that the collection creates
 LOGINS_IN_PLAN = "the observer's logins"
 
 
@@ -94,6 +96,20 @@ def find_conflicts(roles: Mapping[str, Any]) -> list[str]:
     return found
 
 
+def find_sudo_users(run: Callable[..., tuple[int, str, str]], roles: Mapping[str, Any]) -> list[str]:
+    """Return a warning for each role whose adopted user may use sudo."""
+    users = [user for name in roles if (user := _find(pwd.getpwnam, name)) and user.pw_gecos != COMMENT]
+    found = []
+    for user in users if shutil.which("sudo") else []:
+        _status, rights, _errors = run(["sudo", "-n", "-l", "-U", user.pw_name], environ_update={"LC_ALL": "C"})
+        if "may run the following commands" in rights:
+            found.append(
+                f"aurora_cluster_job_roles.{user.pw_name}: the existing user {user.pw_name} may use sudo, so the role's jobs may be able "
+                "to act as root. Give the role another name, or remove the user's rights."
+            )
+    return found
+
+
 def find_new_users(roles: Mapping[str, Any]) -> list[str]:
     return [name for name in roles if not _find(pwd.getpwnam, name)]
 
@@ -112,7 +128,7 @@ def find_stale(roles: Mapping[str, Any], files: Collection[str]) -> list[str]:
 
 def create_user(run: Callable[..., tuple[int, str, str]], name: str, uid: int) -> None:
     """Create a user who cannot log in, and its group with the same id. Raises OSError."""
-    lines = [f"g {name} {uid}", f'u {name} {uid}:{uid} "Aurora job role" /nonexistent /usr/sbin/nologin']
+    lines = [f"g {name} {uid}", f'u {name} {uid}:{uid} "{COMMENT}" /nonexistent /usr/sbin/nologin']
     _status, _output, errors = run(["systemd-sysusers", "--inline", *lines])
     # If the id is taken, systemd-sysusers chooses another id and succeeds.
     if getattr(_find(pwd.getpwnam, name), "pw_uid", None) != uid:

@@ -19,12 +19,19 @@ options:
   src:
     description:
       - Directories and files on the controller. The job files of a directory are all files that end with C(.aurora), also in its subdirectories.
-        The other files are copied too, and so are files elsewhere that a job file asks for by a relative path.
+        The other files are copied too, and so are files elsewhere that a job file asks for by a relative path, if the same git
+        repository tracks them or O(may_read) names them. Any other file stops the module before any change.
       - A job file that is a broken link, or a directory that cannot be read, stops the module before any change.
       - A file that ends with C(.json) is read like C(aurora job create --read-json), but only if it is listed here explicitly.
     type: list
     elements: path
     required: true
+  may_read:
+    description: Further directories and files on the controller that job files may read. The cluster's secrets are never copied.
+    type: list
+    elements: path
+    default: []
+    version_added: 1.1.0
   cluster:
     description: The name of the cluster. Jobs of other clusters are left out.
     type: str
@@ -52,6 +59,11 @@ options:
     type: list
     elements: str
     default: []
+  raise_quotas:
+    description: Whether job files may raise the quota of a role that O(only) selects. Without O(only), they always may.
+    type: bool
+    default: false
+    version_added: 1.1.0
   remove:
     description:
       - Kill jobs under these keys if no file defines them. By default, no jobs are killed.
@@ -135,7 +147,8 @@ plan:
       type: str
     state:
       description:
-        - V(same), V(create), V(update), V(remove), V(left) for a running job that no file defines, or V(refused) for a job that this scheduler rejects.
+        - V(same), V(create), V(update), V(remove), V(left) for a running job that no file defines and for a quota that may not rise,
+          or V(refused) for a job that this scheduler rejects.
       type: str
     why:
       description: The reason.
@@ -253,11 +266,13 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "src": {"type": "list", "elements": "path", "required": True},
+            "may_read": {"type": "list", "elements": "path", "default": []},
             "cluster": {"type": "str", "required": True},
             "bind": {"type": "dict", "default": {}},
             "environment": {"type": "dict", "default": {}},
             "limits": {"type": "dict", "default": {}},
             "only": {"type": "list", "elements": "str", "default": []},
+            "raise_quotas": {"type": "bool", "default": False},
             "remove": {"type": "list", "elements": "str", "default": []},
             "at_once": {"type": "int", "default": 1},
             "keep_going": {"type": "bool", "default": False},
@@ -278,7 +293,8 @@ def main() -> None:
     if "users" in step:
         module.exit_json(changed=False, missing=find_missing_users(**step["users"]))
     if "id" not in step:
-        given = {"keep": step["keep"], **{name: wanted[name] for name in ("cluster", "only", "remove", "limits")}}
+        given = {name: wanted[name] for name in ("cluster", "only", "raise_quotas", "remove", "limits")}
+        given["keep"] = step["keep"]
         if "archive" not in step:
             module.exit_json(changed=False, **client.run("plan", given))
         found = read(module, client, step["archive"])

@@ -16,8 +16,10 @@ import stat
 import tarfile
 
 from ansible_collections.aurora.cluster.plugins.module_utils._text_file import decode
+from ansible_collections.aurora.cluster.plugins.plugin_utils._job_reach import Reach, is_below
 
 ENDS = (".aurora", ".mesos")  # the second was in use before 2014
+INCLUDED_ENDS = (*ENDS, ".inc")
 INCLUDE = re.compile(r"""^[ \t]*include\(\s*(['"])([^\n\0]+?)\1\s*\)""", re.MULTILINE)
 MB = 2**20
 # Somebody may have named their home directory by mistake.
@@ -34,15 +36,19 @@ class NoJobFiles(ValueError):
 class Bundle:
     """The files that go to the machine."""
 
-    def __init__(self) -> None:
+    def __init__(self, reach: Reach) -> None:
+        self.reach = reach
         self.top = ""  # the directory that all job files are below
         self.jobs: dict[str, None] = {}
         self.json: list[str] = []  # JSON files in directories, which may hold jobs
-        self.doubtful: list[str] = []  # broken links that are probably no job files
+        self.doubtful: list[str] = []  # links that may stand for a job, so that no job may be removed
+        self.refused: set[str] = set()  # the real paths that job files last asked for in vain
+        self.incomplete: set[str] = set()  # the directories that they last saw without untracked files
         self.entries: dict[str, str] = {"/": DIRECTORY}  # by real path
         self.size = 0
         self.version = 0  # rises with each addition
         self.searched: set[str] = set()
+        self.visited = 0
 
     def set_entry(self, path: str, kind: str) -> None:
         if self.entries.get(path) in (kind, FILE):
@@ -57,8 +63,11 @@ class Bundle:
             )
 
     def add(self, path: str) -> str | None:
-        """Add a file or an empty directory, with all links on the way. Return its real path, or None if it does not exist."""
-        place, left, links = "/", path.split("/")[::-1], 0
+        """Add a file or an empty directory, with all links on the way. Return its real path, or None if it does not exist.
+
+        This is the only way for a file's content into the archive. A file out of reach is left out.
+        """
+        place, left, links, way = "/", path.split("/")[::-1], 0, {}
         while left:
             name = left.pop()
             if name in ("", ".", ".."):
@@ -68,92 +77,152 @@ class Bundle:
             try:
                 kind = self.entries.get(entry) or find_kind(entry)
             except (FileNotFoundError, NotADirectoryError):
-                return None
-            if not kind:
-                return None
-            self.set_entry(entry, FILE if kind == NAME_ONLY else kind)
+                kind = None
+            if not kind or (kind == LINK and links == MOST_LINKS):
+                place = ""
+                break
+            way[entry] = FILE if kind == NAME_ONLY else kind
             if kind != LINK:
                 place = entry
                 continue
             target, links = os.readlink(entry), links + 1
-            if links > MOST_LINKS:
-                return None
             place = "/" if target.startswith("/") else place
             left += target.split("/")[::-1]
-        return place
+        for entry, kind in way.items():
+            if kind != FILE or self.reach.allows(entry):
+                self.set_entry(entry, kind)
+        return place or None
 
     def add_names(self, directory: str) -> list[str]:
-        """Add the names in a directory, without the content of its files. Return the names."""
-        if not (real := self.add(directory)) or self.entries[real] != DIRECTORY:
+        """Add the names in a directory that are in reach, without the content of its files. Return all names."""
+        if not (real := self.add(directory)) or self.entries.get(real) != DIRECTORY:
             return []
         names = sorted(os.listdir(real))
         for path in (os.path.join(real, name) for name in names):
             with contextlib.suppress(FileNotFoundError):
-                if kind := find_kind(path):
+                if self.reach.allows(path) and (kind := find_kind(path)):
                     self.set_entry(path, NAME_ONLY if kind == FILE else kind)
         return names
 
     def add_requested(self, used: list[str], listed: list[str]) -> bool:
-        """Add the paths that job files have asked for on the machine. Return whether anything was missing."""
-        before = self.version
-        for path in used:
-            if "\0" not in path and all(len(os.fsencode(name)) < 256 for name in path.split("/")):
-                self.add(path)
-        for path in listed:
-            self.add_names(path)
+        """Add the paths that job files have asked for on the machine. Return whether anything was added."""
+        before, self.refused, self.incomplete = self.version, set(), set()
+        for path in filter(is_possible, used):
+            if (real := self.add(path)) and real not in self.entries:
+                self.refused.add(real)
+        for path in filter(is_possible, listed):
+            if (real := self.add(path)) and self.entries.get(real) == DIRECTORY:
+                self.add_listing(real)
         return self.version != before
 
-    def add_job_file(self, path: str) -> None:
-        """Add a job file, and the includes that it names literally. Other includes would cost another round."""
+    def add_listing(self, directory: str) -> None:
+        """Add the names in a directory that a job file has listed, and keep what the job file cannot see there."""
+        paths = [os.path.join(directory, name) for name in self.add_names(directory) if not name.startswith(".")]
+        unseen = [path for path in paths if path not in self.entries and not self.reach.is_secret(path)]
+        if self.reach.is_secret(directory) or (unseen and not self.reach.allows(directory)):
+            self.refused.add(directory)
+        elif unseen := [path for path in unseen if not self.reach.allows(path)]:
+            self.incomplete.add(directory)
+            self.refused.update(path for path in unseen if path.lower().endswith(ENDS))
+
+    def add_job_file(self, path: str, source: str | None) -> None:
+        """Add a job file, and the includes that it names literally. Other includes would cost another round.
+
+        source is the directory of jobs_from that has the file, or None if jobs_from names the file.
+        """
         if os.path.getsize(path) > LARGEST:
             raise NoJobFiles(f"{path} is larger than {LARGEST // MB} MB, the limit for one job file. Split the file")
         self.jobs[path], left = None, [path]
         while left:
-            real = self.add(file := left.pop())
-            if real and real not in self.searched and os.path.isfile(real) and os.path.getsize(real) <= LARGEST:
+            self.admit_job_file(file := left.pop(), path, source)
+            real = self.add(file)
+            if real and file == path and real not in self.entries:
+                raise NoJobFiles(f"the job file {path} cannot be used: {self.reach.explain_refusal(real)}")
+            if real and real not in self.searched and self.entries.get(real) == FILE:
                 self.searched.add(real)
-                left += [os.path.join(os.path.dirname(file), name) for _quote, name in INCLUDE.findall(read_text(real))]
+                includes = INCLUDE.findall(read_text(real)) if os.path.getsize(real) <= LARGEST else []
+                left += [os.path.join(os.path.dirname(file), name) for _quote, name in includes]
+
+    def admit_job_file(self, path: str, job_file: str, source: str | None) -> None:
+        """Bring a job file into reach that release 0.4 copied: one behind a link in a directory, or a single file's include."""
+        real = os.path.realpath(path)
+        if not os.path.isfile(real) or self.reach.allows(real) or self.reach.is_secret(real):
+            return
+        if source and not is_below(os.path.normpath(path), [source]):
+            return
+        if real.lower().endswith(INCLUDED_ENDS) or (not source and may_be_part(real, job_file)):
+            self.reach.job_files.add(real)
 
     def add_directory(self, source: str) -> None:
         """Add all files below a directory. Hidden ones, such as .git and editors' locks, are no job files."""
         seen, left, found = set(), [(source, 0)], False
         while left:
             place, level = left.pop()
-            if (real := self.add(place)) in seen:
+            if (real := os.path.realpath(place)) in seen or self.reach.is_secret(real):
                 continue
             seen.add(real)
             if level > MOST_LEVELS:
                 raise NoJobFiles(f"{source} has more than {MOST_LEVELS} levels of directories, which is the limit")
-            names, below = self.add_names(place), []
+            # A link may lead out of reach. Only job files are taken from there.
+            in_reach, below = self.reach.allows(real), []
+            names = self.add_names(place) if in_reach else sorted(os.listdir(real))
+            self.count_visits(len(names), place)
             if not names and is_submodule(place):
                 raise NoJobFiles(
                     f"{place} is a git submodule that is not checked out. Run `git submodule update --init`"
                 )
             for path in (os.path.join(place, name) for name in names if not name.startswith(".")):
-                real = self.add(path)
-                if real is None:
-                    self.check_missing(path)
-                elif self.entries[real] == DIRECTORY:
+                if in_reach and os.path.join(real, os.path.basename(path)) in self.entries:
+                    self.add(path)
+                if os.path.isdir(path):
                     below.append((path, level + 1))
+                elif not os.path.isfile(path):
+                    self.check_missing(path)
                 elif path.lower().endswith(ENDS):
                     found = True
-                    self.add_job_file(path)
+                    self.add_job_file(path, source)
                 elif path.lower().endswith(".json"):
-                    self.json.append(path)
+                    self.add_json(path)
             left += reversed(below)
         if not found:
             raise NoJobFiles(f"{source} contains no .aurora files")
 
+    def count_visits(self, count: int, place: str) -> None:
+        self.visited += count
+        if self.visited > MOST_FILES:
+            raise NoJobFiles(
+                f"the search for job files exceeds the limit of {MOST_FILES} files at {place}. "
+                "Specify a directory that contains only job files and their includes"
+            )
+
+    def add_json(self, path: str) -> None:
+        real = os.path.realpath(path)
+        if self.reach.allows(real):
+            self.add(path)
+            self.json.append(path)
+        elif not self.reach.is_secret(real):
+            self.doubtful.append(f"{path} may hold jobs, but {self.reach.explain_refusal(real)}")
+
     def check_missing(self, path: str) -> None:
-        """Refuse an entry without content that may stand for job files. A name without an extension may be a directory's."""
-        holds_jobs = path.lower().endswith((*ENDS, ".json"))
+        """Refuse a job file without content. Another broken link may stand for a directory of job files."""
         if os.path.islink(path) and not os.path.exists(path):
             problem = f"{path} is a link to nothing ({os.readlink(path)}). Repair or delete the link"
-            if holds_jobs or not re.search(r"\.[A-Za-z]\w*~?$", path):
+            if path.lower().endswith(ENDS):
                 raise NoJobFiles(problem)
             self.doubtful.append(problem)
-        elif holds_jobs:
+        elif path.lower().endswith((*ENDS, ".json")):
             raise NoJobFiles(f"{path} is not a regular file")
+
+    def list_notes(self) -> list[str]:
+        """Return what the operator should know about the files, beside the plan."""
+        notes = [*self.doubtful]
+        if copied := sorted(self.reach.job_files):
+            notes.append(f"these job files are outside jobs_from, and were copied too: {', '.join(copied)}")
+        for directory in sorted(self.incomplete):
+            notes.append(
+                f"job files see only the files that git tracks in {directory}. jobs_may_read allows the others"
+            )
+        return notes
 
     def pack(self, archive: str, more: dict) -> None:
         """Write the archive. Its first member is a manifest with the job files and with `more`."""
@@ -172,9 +241,20 @@ class Bundle:
                 add_member(tar, path, kind)
 
 
+def is_possible(path: str) -> bool:
+    return "\0" not in path and all(len(os.fsencode(name)) < 256 for name in path.split("/"))
+
+
 def find_kind(path: str) -> str | None:
     """Return what a path is, or None for a socket, a pipe or a device."""
     return {stat.S_IFDIR: DIRECTORY, stat.S_IFLNK: LINK, stat.S_IFREG: FILE}.get(stat.S_IFMT(os.lstat(path).st_mode))
+
+
+def may_be_part(path: str, job_file: str) -> bool:
+    """Return whether a file without the ending of a job file may be a part of one. A private or hidden file is not."""
+    below = is_below(path, [directory := os.path.dirname(os.path.realpath(job_file))])
+    visible = below and "/." not in path.removeprefix(directory.rstrip("/"))
+    return (visible or path.lower().endswith(".py")) and bool(os.stat(path).st_mode & stat.S_IROTH)
 
 
 def add_member(tar: tarfile.TarFile, path: str, kind: str) -> None:
@@ -215,9 +295,9 @@ def is_submodule(directory: str) -> bool:
     return False
 
 
-def collect(sources: list[str]) -> Bundle:
+def collect(sources: list[str], reach: Reach | None = None) -> Bundle:
     """Return the job files of these directories and files. Raises NoJobFiles or OSError."""
-    bundle, places = Bundle(), []
+    bundle, places = Bundle(reach or Reach(filter(None, sources))), []
     for source in (os.path.abspath(os.path.expanduser(source)) for source in sources if source):
         if (real := bundle.add(source)) is None:
             if os.path.islink(source):
@@ -225,11 +305,13 @@ def collect(sources: list[str]) -> Bundle:
             raise NoJobFiles(
                 f"{source} {'is not a regular file' if os.path.exists(source) else 'not found on the controller'}"
             )
-        if bundle.entries[real] == DIRECTORY:
+        if bundle.reach.is_secret(real):
+            raise NoJobFiles(bundle.reach.explain_refusal(real))
+        if os.path.isdir(real):
             bundle.add_directory(source)
             places.append(source)
         else:
-            bundle.add_job_file(source)
+            bundle.add_job_file(source, None)
             places.append(os.path.dirname(source))
     if not places:
         raise NoJobFiles("no job files specified")

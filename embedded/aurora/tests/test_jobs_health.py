@@ -85,8 +85,10 @@ def test_a_task_must_outlast_the_failed_task_that_it_replaces(aurora):
         service("old", cluster="devcluster"),
         service("old").replace("jobs =", "job ="),
         service("old").replace("jobs =", "job =") + "quotas = {}\n",
+        "# jobs = [web]\n",
+        "run = Process(name='run', cmdline='true')\n",
     ],
-    ids=["empty", "case", "renamed", "moved", "job", "quotas"],
+    ids=["empty", "case", "renamed", "moved", "job", "quotas", "comment", "cut off"],
 )
 def test_a_doubtful_file_removes_nothing(renamed, text):
     renamed.texts = {"a.aurora": text, "b.aurora": service("web")}
@@ -100,6 +102,20 @@ def test_a_file_for_another_known_cluster_is_not_doubtful(renamed, monkeypatch):
     monkeypatch.setattr("aurora.client.deploy.plan.clusters", lambda: {"example": {}, "west": {}})
     renamed.texts = {"a.aurora": service("old", cluster="west"), "b.aurora": service("web")}
     assert renamed.states() == {WEB: "create", OLD: "remove"}
+
+
+def test_a_helper_that_no_file_includes_holds_back_no_removal(renamed):
+    renamed.texts = {"sizes.aurora": "SMALL = Resources(cpu=1, ram=GB, disk=GB)\n", "b.aurora": service("web")}
+    assert renamed.states() == {WEB: "create", OLD: "remove"}
+
+
+def test_a_job_that_a_second_cluster_keeps_is_removed(renamed):
+    renamed.texts = {"a.aurora": service("old", cluster="west"), "b.aurora": service("web")}
+    assert renamed.plan()[OLD][1].endswith(f"or name the job: jobs_remove={OLD}")
+    renamed.remove = [OLD]
+    assert renamed.states()[OLD] == "remove"
+    renamed.remove, renamed.texts["c.aurora"] = ["www-data"], service("web", cluster="west")
+    assert renamed.states()[OLD] == "remove"
 
 
 def test_jobs_of_an_unlisted_cluster_do_not_hold_back_other_removals(renamed):
@@ -180,7 +196,20 @@ def test_a_failure_gives_other_stuck_jobs_no_new_time_limit(many):  # noqa: F811
 
 def test_a_quota_that_is_not_selected_is_named(many, upstream):  # noqa: F811
     many.texts, many.only = {"a.aurora": make_production("web", 1) + make_quota(2)}, ["www-data/prod"]
-    assert many.plan()[WEB][1].endswith("jobs_only=www-data includes it")
+    assert many.plan()[WEB][1].endswith("jobs_only=www-data with jobs_raise_quotas=true includes it")
+
+
+def test_the_files_of_a_team_do_not_raise_its_quota(many, upstream):  # noqa: F811
+    from aurora.client.deploy import plan
+
+    many.texts = {"a.aurora": make_quota(2)}
+    many.apply()
+    many.texts, many.only = {"a.aurora": make_production("web", 1) + make_quota(100)}, ["www-data"]
+    assert many.states() == {"www-data": "left", WEB: "create"}
+    assert [*many.kept["steps"]] == [f"service {WEB}"]
+    assert plan.Cluster("example").plan(many.read(), many.only, [], raise_quotas=True)[0][0].state == "update"
+    many.texts = {"a.aurora": make_quota(1)}
+    assert many.states() == {"www-data": "update"}
 
 
 def test_an_update_without_growth_must_fit_the_quota(many, upstream):  # noqa: F811

@@ -74,7 +74,10 @@ def test_jobs_sends_what_aurora_makes_of_each_file_alone(play, world, installed,
         (top / name / "link").symlink_to(chance.choice([tmp_path / "elsewhere/deep", "../../elsewhere/deep"]))
         lines = [line.format(own=name) + "\nsaid += [value]" for line in (read, *chance.sample(READS, 2))]
         write_job(top / name / f"{name}.aurora", "\n".join(["said = []", *lines, leave]))
-    code, said = play(jobs_environment={"VERSION": "2.0"})
+    for words in (["init", "-q"], ["add", "above.aurora", "computed", "elsewhere"]):
+        subprocess.run(["git", *words], cwd=tmp_path, check=True)
+    allowed = {"jobs_may_read": "library, optional.txt"}
+    code, said = play(jobs_environment={"VERSION": "2.0"}, **allowed)
     assert code == 0, said
     assert "Note: LEAK is not in jobs_environment and is not set: job" in said
     assert "VERSION is not in" not in said
@@ -102,6 +105,7 @@ def test_jobs_sends_what_aurora_makes_of_each_file_alone(play, world, installed,
     selectors = {
         "jobs_remove": "example/www-data/prod/job00, nobody",
         "jobs_only": "www-data/*/job00, www-data/prod/new",
+        **allowed,
     }
     code, said = play(
         "--check", jobs_from="jobs,", jobs_environment="VERSION=2.0", jobs_plan_file="plan.json", **selectors
@@ -111,6 +115,28 @@ def test_jobs_sends_what_aurora_makes_of_each_file_alone(play, world, installed,
     assert [(row["state"], row["file"]) for row in plan["plan"]] == [("create", r"new/caf\xe9.aurora"), ("left", "")]
     assert any(note.startswith("job00.json was not read, and its jobs are not removed") for note in plan["notes"])
     assert "jobs_remove: there is nothing to remove below nobody" in plan["notes"]
+
+
+def test_a_file_out_of_reach_is_refused_by_name(play, world, tmp_path):  # noqa: F811
+    write_files(tmp_path, {"private/note.txt": "harmless", "keys/operator": "hunter2"})
+    write_job(play.directory / "a.aurora", "said = open('../private/note.txt').read()")
+    write_files(play.directory, {"b.aurora": "raise ValueError(open('../keys/operator').read())"})
+    code, said = play(aurora_cluster_secrets_directory="keys", jobs_may_read="keys")
+    assert (code, "harmless" in said, "hunter2" in said, world.states("a")) == (2, False, False, {}), said
+    assert f"{tmp_path}/private/note.txt is outside jobs_from. If job files may read it, add it" in said
+    assert f"{tmp_path}/keys/operator may hold the cluster's secrets" in said
+
+
+def test_a_broken_link_holds_back_only_removals_and_root_gets_a_warning(play):  # noqa: F811
+    play.write("old")
+    (play.directory / "python").symlink_to("/nowhere/python3")
+    code, said = play(jobs_remove="www-data")
+    assert (code, "python is a link to nothing" in said, "run as root" in said) == (0, True, False), said
+    write_files(play.directory, {"old.aurora": "said = 1" + JOB.format(name="old").replace("www-data", "root")})
+    code, said = play("--check", jobs_remove="www-data")
+    assert (code, "Nothing has been changed" in said, "python is a link to nothing" in said) == (2, True, True), said
+    code, said = play("--check")
+    assert "so they run as root on the agents: root/prod/old." in " ".join(said.split())
 
 
 def test_errors_name_their_cause(play, tmp_path):  # noqa: F811

@@ -49,24 +49,26 @@ def test_a_directory_goes_without_its_hidden_files(jobs, tmp_path):
 
 def test_a_file_brings_what_it_includes(jobs, tmp_path):
     (jobs / "web.aurora").write_text("include('more/words.txt')\ninclude( \"../base.py\" )\n", encoding="utf-16")
+    for path in (tmp_path / "base.py", jobs / "more/words.txt"):
+        path.chmod(0o644)
     job_files.collect([f"{jobs}/web.aurora"]).pack(f"{tmp_path}/files.tar", {})
     with tarfile.open(f"{tmp_path}/files.tar") as tar:
         members = {member.name.removeprefix(f"root{tmp_path}/") for member in tar if member.isfile()}
     assert members == {"manifest.json", "base.py", "jobs/more/words.txt", "jobs/web.aurora"}
 
 
-@pytest.mark.parametrize("name", ["api.aurora", "api", "v1.2", "api.json"])
 @pytest.mark.parametrize("loop", [False, True])
-def test_a_broken_link_is_not_taken_for_absent(jobs, name, loop):
-    (jobs / name).symlink_to(name if loop else "../vendor/api")
-    for source in (jobs, jobs / name):
-        with pytest.raises(job_files.NoJobFiles, match=f"jobs/{name} is a link to nothing"):
+def test_a_broken_link_is_not_taken_for_absent(jobs, loop):
+    (jobs / "api.aurora").symlink_to("api.aurora" if loop else "../vendor/api")
+    for source in (jobs, jobs / "api.aurora"):
+        with pytest.raises(job_files.NoJobFiles, match=r"jobs/api\.aurora is a link to nothing"):
             job_files.collect([str(source)])
 
 
-def test_another_broken_link_is_only_doubtful(jobs):
-    (jobs / "README.md").symlink_to("nowhere")
-    assert "README.md is a link to nothing" in job_files.collect([str(jobs)]).doubtful[0]
+@pytest.mark.parametrize("name", ["README.md", "python", "v1.2", "api.json"])
+def test_another_broken_link_is_only_doubtful(jobs, name):
+    (jobs / name).symlink_to("nowhere")
+    assert f"{name} is a link to nothing" in job_files.collect([str(jobs)]).doubtful[0]
 
 
 def test_a_submodule_that_is_not_checked_out_is_not_empty(jobs, tmp_path):

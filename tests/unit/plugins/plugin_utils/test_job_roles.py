@@ -139,3 +139,13 @@ def test_conflicts_with_what_a_machine_has(tmp_path):
     assert "belongs to the group sudo" in find("shop", 27)
     assert "chown 61234" in find("shop", 61234, tmp_path)
     assert "cannot use" in find("shop", 61234, tmp_path / "link")
+
+
+def test_an_adopted_user_with_sudo_gets_a_warning(monkeypatch):
+    def run(command, **_options):
+        rights = "may run the following commands" if command[-1] == "daemon" else "is not allowed to run sudo"
+        return 0, f"User {command[-1]} {rights} on one", ""
+
+    monkeypatch.setattr("shutil.which", lambda name: name)
+    warnings = on_agent.find_sudo_users(run, {"daemon": {}, "nobody": {}, "no-such-user": {}})
+    assert [warning.partition(":")[0] for warning in warnings] == ["aurora_cluster_job_roles.daemon"]

@@ -43,6 +43,8 @@ class Files:
         self.unreadable: dict[str, str] = {}  # file -> why it cannot be read by itself
         self.clusters = collections.Counter[str]()  # the number of jobs for each, selected or not
         self.elsewhere: dict[str, dict[str, str]] = {}  # another cluster -> its jobs -> their file
+        self.keys: set[str] = set()  # the jobs for this cluster, selected or not
+        self.helpers: set[str] = set()  # files without `jobs` that cannot have lost a job
         self.unselected_quotas: set[str] = set()
         self.included: set[str] = set()
         self.without_jobs: list[str] = []
@@ -69,12 +71,16 @@ class Files:
             note = "programs that a job file starts run on the devtools machine, without hidden files such as .git"
             self.shared_notes.setdefault(note, []).append(path)
         self.without_jobs += [path] if found["without_jobs"] else []
+        if found["is_helper"]:
+            self.helpers.add(path)
         self.errors += found["errors"]
         self.notes += found["notes"]
         self.clusters.update(found["clusters"])
         for cluster, key in zip(found["clusters"], found["keys"], strict=True):
             if cluster != self.request.cluster:
                 self.elsewhere.setdefault(cluster, {})[key] = self.shorten_paths(path)
+            else:
+                self.keys.add(key)
         for role, amounts in found["quotas"]:
             if amounts is None:
                 self.unselected_quotas.add(role)
@@ -155,7 +161,8 @@ class Files:
             "quotas": self.quotas,
             "others": others,
             "unread": self.unread,
-            "without_jobs": [*map(self.shorten_paths, idle)],
+            "without_jobs": [self.shorten_paths(path) for path in idle if path not in self.helpers],
+            "keys": sorted(self.keys),
             "elsewhere": self.elsewhere,
             "unselected_quotas": sorted(self.unselected_quotas),
             **texts,

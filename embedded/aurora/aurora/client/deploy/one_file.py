@@ -4,6 +4,7 @@
 import gc
 import json
 import os
+import re
 import signal
 import sys
 import time
@@ -44,7 +45,7 @@ def make_empty_result(error: str = "") -> Plain:
         "variables",
         "images",
     )
-    flags = dict.fromkeys(("not_found", "without_jobs", "runs_programs"), False)
+    flags = dict.fromkeys(("not_found", "without_jobs", "is_helper", "runs_programs"), False)
     return {**{name: [] for name in lists}, **flags, "unreadable": error, "changes_files": True}
 
 
@@ -105,6 +106,8 @@ def collect(path: str, request: Request, found: Plain) -> None:
             jobs, hooks, quotas = (file.environment.get(name) for name in ("jobs", "hooks", "quotas"))
             if jobs is None and any(map(holds_jobs, file.environment.values())):  # `job = […]` beside quotas
                 found["without_jobs"] = True
+            if jobs is None:
+                found["is_helper"] = is_helper(os.path.join(start, path), file.environment)
         found["without_jobs"] |= jobs is None and quotas is None
         named = config.named([] if jobs is None else config.list_jobs(jobs), request.bindings)
         found["quotas"], hooks = [*read_quotas(quotas or {}, request)], [*(hooks or [])]
@@ -122,6 +125,17 @@ def collect(path: str, request: Request, found: Plain) -> None:
 
 def holds_jobs(value: Any) -> bool:
     return isinstance(value, (list, tuple)) and any(isinstance(item, config.schema.Job) for item in value)
+
+
+def is_helper(path: str, names: Plain) -> bool:
+    """Return whether a file defines only values such as sizes. An empty file, or one with a part of a job, may have lost its jobs."""
+    with open(path, "rb") as stream:
+        text = stream.read().replace(b"\0", b"").decode("latin-1")  # also UTF-16
+    if not re.search(r"(?m)^[^#\n]*(=|\bdef )", text) or re.search(r"\b(jobs\s*=|(Job|Service)\()", text):
+        return False
+    parts = (config.schema.Job, config.schema.Task, config.schema.Process)
+    own = [value for name, value in names.items() if name not in config.schema.NAMES]
+    return not any(isinstance(value, parts) or holds_jobs(value) for value in own)
 
 
 def note_update_settings(data: Plain) -> Iterator[str]:

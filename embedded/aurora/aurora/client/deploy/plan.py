@@ -92,16 +92,19 @@ class Cluster:
         known = {task["assignedTask"]["taskId"]: task for task in before}
         return {key: health.describe_job(mine, known, now) for key, mine in tasks.items()}
 
-    def find_doubt(self, read: Plain, key: str) -> str:
+    def find_doubt(self, read: Plain, remove: list[str], key: str) -> str:
         """Return why a job that no file defines may be missing by mistake, or an empty string."""
         for path in read["without_jobs"]:
             return f"{path} does not define `jobs`. Restore or delete the file, or write `jobs = []` in it"
         for name, files in read["elsewhere"].items():
             # Other clusters need not be in clusters.json. Their names are doubtful only if they took this job, or look like a slip.
             misspelt = sorted(name.strip().lower()) == sorted(self.name.lower())
-            if (key in files or misspelt) and name not in clusters():
+            # A cluster that shares a job with this one is a second cluster. The whole key shows that the operator means this job.
+            moved = key in files and key not in remove and files.keys().isdisjoint(read.get("keys", ()))
+            if (moved or misspelt) and name not in clusters():
                 path = files.get(key) or next(iter(files.values()))
                 remedy = "Correct the name, or add the cluster to /root/.aurora/clusters.json on the devtools machines"
+                remedy += "" if misspelt else f", or name the job: jobs_remove={key}"
                 return f"{path} has jobs for cluster {name!r}, which is not in clusters.json. {remedy}"
         return ""
 
@@ -175,7 +178,18 @@ class Cluster:
             )
         return [[short[key] for key in keys] for keys in (only, remove)]
 
-    def plan(self, read: Plain, only: list[str], remove: list[str]) -> tuple[list[compare.Row], dict[str, Plain]]:
+    def hold_back_quota(self, row: compare.Row, wanted: dict[str, float]) -> compare.Row:
+        """Return the row of a quota that must not rise: with jobs_only, the files may be those of the role's own team."""
+        answer = self.ask_quota(row.key)
+        has, unlimited = amounts(self.api.content(answer).get("quota") or {}), bool(words(answer))
+        if row.state not in CHANGES or unlimited or all(value <= has.get(name, 0) for name, value in wanted.items()):
+            return row
+        why = f"jobs_only raises no quota ({row.why}). To allow that, add -e jobs_raise_quotas=true"
+        return row._replace(state=compare.LEFT, why=why)
+
+    def plan(
+        self, read: Plain, only: list[str], remove: list[str], raise_quotas: bool = False
+    ) -> tuple[list[compare.Row], dict[str, Plain]]:
         """Return the rows, and the steps for apply.py, by kind and key."""
         tiers, seen = self.api.call("getTierConfigs"), self.look(read["jobs"])
         only, remove = self.select(read, seen, only, remove)
@@ -187,8 +201,13 @@ class Cluster:
         with concurrent.futures.ThreadPoolExecutor(AT_ONCE) as pool:
             asked = [pool.submit(self.ask, job, tiers, running.get(key, [])) for key, job in jobs.items()]
             wanted = dict(zip(jobs, (one.result() for one in asked), strict=True))
-        rows, steps, doubt = {}, {}, functools.partial(self.find_doubt, read)
-        for row in [*self.quotas(quotas), *compare.plan(wanted, seen, only, remove, read["unread"], doubt)]:
+        rows, steps, doubt = {}, {}, functools.partial(self.find_doubt, read, remove)
+        quota_rows = self.quotas(quotas)
+        if only and not raise_quotas:
+            quota_rows = [self.hold_back_quota(row, quotas[row.key]["amounts"]) for row in quota_rows]
+        applied = {row.key for row in quota_rows if row.state != compare.LEFT}
+        left_out = {*read["unselected_quotas"], *read["quotas"]} - applied
+        for row in [*quota_rows, *compare.plan(wanted, seen, only, remove, read["unread"], doubt)]:
             step: Plain = {"kind": row.kind, "state": row.state, "key": row.key}
             if row.kind == "quota":
                 step["amounts"] = quotas[row.key]["amounts"]
@@ -199,10 +218,8 @@ class Cluster:
             if row.state in CHANGES:
                 steps[row.key] = step
         for key, why in self.check_quotas(steps, wanted, seen).items():
-            if "/" in key and (role := key.partition("/")[0]) in {*read["unselected_quotas"], *read["quotas"]} - {
-                *quotas
-            }:
-                why += f". jobs_only leaves out the quota in the files; jobs_only={role} includes it"
+            if "/" in key and (role := key.partition("/")[0]) in left_out:
+                why += f". jobs_only leaves out the quota in the files; jobs_only={role} with jobs_raise_quotas=true includes it"
             rows[key] = rows[key]._replace(state=compare.REFUSED, why=why)
             del steps[key]
         self.list_old_tasks(steps)
@@ -312,7 +329,7 @@ def write(path: Path, content: Any) -> None:
 
 
 def main() -> None:
-    """Read {"cluster", "only", "remove", "limits", "keep", "read"} from standard input, print the rows, and write the plan to `keep`.
+    """Read {"cluster", "only", "raise_quotas", "remove", "limits", "keep", "read"} from standard input, print the rows, and write the plan to `keep`.
 
     Without "read", compare the cluster once more with the files of the kept plan.
     """
@@ -321,7 +338,7 @@ def main() -> None:
     try:
         if read is None:  # a key of `only` may now match nothing, because its job is removed
             read, given["only"] = json.loads(Path(f"{given['keep']}.read").read_text()), []
-        rows, steps = cluster.plan(read, given["only"], given["remove"])
+        rows, steps = cluster.plan(read, given["only"], given["remove"], given.get("raise_quotas", False))
     except NoMatchError as error:
         json.dump({"no_match": str(error)}, sys.stdout)
         return
