@@ -1,10 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Ask git about the controller's files."""
+"""Ask git about the controller's files, and keep files with secrets out of it."""
 
 from __future__ import annotations
 
 import os
+import re
+import shlex
+import stat
 import subprocess
 
 
@@ -37,3 +40,36 @@ def list_tracked(top: str) -> set[str]:
     """Return the absolute paths of the files that a repository and its submodules track."""
     names = run_git(top, "ls-files", "-z", "--recurse-submodules") or ""
     return {os.path.join(top, name) for name in names.split("\0") if name}
+
+
+def keep_out_of_git(path: str) -> str:
+    """Make git ignore a file that may hold a secret. Return a warning if git can still pick the file up.
+
+    In a repository, the rule goes into info/exclude, so that no tracked file changes. Elsewhere, it waits for `git init` in a .gitignore.
+    """
+    path = os.path.realpath(path)
+    directory = os.path.dirname(path)
+    top = find_repository(directory)
+    if top and run_git(top, "ls-files", "--", path):
+        return f"{path} may contain secrets, and git tracks it. Run `git rm --cached {shlex.quote(path)}`."
+    if top and (exclude := run_git(top, "rev-parse", "--git-path", "info/exclude")):
+        rules, name = os.path.join(top, exclude.removesuffix("\n")), os.path.relpath(path, top)
+    elif os.stat(directory).st_mode & stat.S_ISVTX:  # a directory such as /tmp belongs to everybody
+        return ""
+    else:
+        rules, name = os.path.join(directory, ".gitignore"), os.path.basename(path)
+    try:
+        add_line(rules, "/" + re.sub(r"[\\*?\[ ]", r"\\\g<0>", name).replace("\n", "?"))
+    except OSError as error:
+        return f"{path} may contain secrets, so keep it out of git. Cannot write {rules}: {error.strerror}."
+    return ""
+
+
+def add_line(path: str, line: str) -> None:
+    os.makedirs(os.path.dirname(path), exist_ok=True)
+    with open(path, "a+", encoding="utf-8", errors="surrogateescape") as stream:
+        stream.seek(0)
+        text = stream.read()
+        if line not in text.splitlines():
+            unfinished = text and not text.endswith("\n")
+            stream.write(f"\n{line}\n" if unfinished else f"{line}\n")

@@ -58,6 +58,7 @@ import time
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
+from ansible_collections.aurora.cluster.plugins.module_utils._git import keep_out_of_git
 
 SUFFIX = ".tar.gz"
 
@@ -91,6 +92,8 @@ def main() -> None:
     path = directory + SUFFIX
     if not module.check_mode:
         try:
+            if warning := keep_out_of_git(path):
+                module.warn(warning)
             with open(os.open(path, os.O_CREAT | os.O_EXCL | os.O_WRONLY, 0o600), "wb") as stream:
                 write(stream, os.path.basename(directory), directory, module.params["texts"])
         except OSError as error:
