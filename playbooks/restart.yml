@@ -23,7 +23,6 @@
     components: "{{ __aurora_cluster_chosen }}"
     restart: true
 
-# A daemon cannot listen on an address that its machine has lost, and peers reject a certificate that lacks the new address.
 - name: Follow changed addresses
   hosts: aurora_cluster
   gather_facts: false
@@ -31,11 +30,8 @@
   any_errors_fatal: true
   become: true
   tasks:
-    - name: Write the machine's address into settings and certificates
-      aurora.cluster.component_files:
-        role: "{{ item }}"
-        address_only: true
-      loop: "{{ __aurora_cluster_chosen | select('in', group_names) }}"
+    - name: Give the daemons the machine's address
+      ansible.builtin.import_tasks: tasks/follow_address.yml
 
 - name: Restart the components in order
   ansible.builtin.import_playbook: _in_order.yml

@@ -21,7 +21,7 @@ except ImportError:  # ansible-core depends on it; ansible-test imports plugins 
 BLOCK = re.compile(r"-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \1-----", re.DOTALL)
 GLUED = re.compile(r"-----END [A-Z0-9 ]+----------BEGIN ")
 CERTIFICATE, KEY = "CERTIFICATE", "PRIVATE KEY"
-# How far the clock of whoever issued a certificate may be ahead.
+# How far the clock of a certificate's issuer may be ahead.
 CLOCK_SLACK = datetime.timedelta(minutes=5)
 # As each program of a cluster reads it, ZooKeeper too, which knows no other form of keys and no blanks at line ends.
 USUAL = r"^-----BEGIN %s-----\n(?:[A-Za-z0-9+/=]{1,76}\n)+-----END %s-----$"
