@@ -46,8 +46,9 @@ options:
       template:
         description:
           - The template, by name or ID. Required when O(state=present).
-          - The project's or account's own and public templates are searched first, then shared ones.
-            If several have the same name, the newest is used. RV(templates) shows which.
+          - A name is looked up among the amd64 templates of the project, then of the account, then among the provider's featured templates.
+            If that owner has several of the name, the newest is used. RV(templates) shows which.
+          - A template that another account has published or shared needs its ID.
         type: str
       cpus:
         description: The number of CPUs, if the offering does not set it.
@@ -59,7 +60,7 @@ options:
         description: The speed of a CPU in MHz, if the offering does not set it.
         type: int
       root_disk:
-        description: The size of the root disk in GB. By default, it is the size in the template.
+        description: The size of the root disk in GB. By default, it is the size in the offering or the template. A size other than the offering's is refused.
         type: int
       disk_offering:
         description: The disk offering of a data disk, by name or ID. The disk is destroyed with the machine.
@@ -131,6 +132,32 @@ options:
         type: list
         elements: str
         default: ["22"]
+      rules:
+        description: Further ports, and the networks that are allowed to reach them. With V(static_nat), they are open on all machines.
+        type: list
+        elements: dict
+        default: []
+        version_added: 1.1.0
+        suboptions:
+          cidrs:
+            description: The networks (CIDRs).
+            type: list
+            elements: str
+            required: true
+          ports:
+            description: TCP ports, and ranges such as V(31000-32000).
+            type: list
+            elements: str
+            required: true
+          group:
+            description: Required with V(port_forward). The ports are forwarded to the machine in this group, of which each network may have one.
+            type: str
+      peer_cidrs:
+        description: Networks of the VPC that are allowed to reach all ports in a tier. The tiers of the machines always are.
+        type: list
+        elements: str
+        default: []
+        version_added: 1.1.0
       address:
         description: A public address of the account that forwards the ports, instead of a new address. It is not released with the machines.
         type: str
@@ -139,7 +166,7 @@ options:
         type: int
         default: 2201
       egress:
-        description: Allow outgoing connections from tiers, and from an isolated network that blocks them by default.
+        description: Allow outgoing connections from tiers, and from an isolated network that blocks them by default. V(false) removes the cluster's rule for that.
         type: bool
         default: true
   project:
@@ -294,6 +321,11 @@ MACHINE = {
     "data_disk": {"type": "int"},
     "address": {"type": "str"},
 }
+RULE = {
+    "cidrs": {"type": "list", "elements": "str", "required": True},
+    "ports": {"type": "list", "elements": "str", "required": True},
+    "group": {"type": "str"},
+}
 SPEC = {
     **ARGUMENT_SPEC,
     **INSTANCES_SPEC,
@@ -304,6 +336,8 @@ SPEC = {
             "method": {"type": "str", "choices": ["port_forward", "static_nat"], "default": "port_forward"},
             "admin_cidrs": {"type": "list", "elements": "str"},
             "admin_ports": {"type": "list", "elements": "str", "default": ["22"]},
+            "rules": {"type": "list", "elements": "dict", "default": [], "options": RULE},
+            "peer_cidrs": {"type": "list", "elements": "str", "default": []},
             "address": {"type": "str"},
             "first_port": {"type": "int", "default": 2201},
             "egress": {"type": "bool", "default": True},

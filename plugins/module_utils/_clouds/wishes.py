@@ -15,6 +15,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._clouds.errors impo
     find_one,
 )
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.hosts import roles_of
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 
 HOST_NAME = re.compile(r"[A-Za-z]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?")
 CLUSTER_NAME = re.compile(r"[A-Za-z0-9]([A-Za-z0-9-]{0,40}[A-Za-z0-9])?")
@@ -45,6 +46,10 @@ def wish_problems(params, missing):
             problems.append(
                 f"{wish['name']}: user_data must be a string. Use a YAML block scalar (`user_data: |`) with `#cloud-config` as the first line"
             )
+    groups = {group for wish in params["machines"] or [] for group in wish["groups"]}
+    for group in params["spread"]:
+        if group not in groups and group not in COMPONENTS:
+            problems.append(f"spread: no machine is in the group {group}. Correct the name, or remove it")
     for part in ("security_group", "public_access"):
         if params.get(part) and not params[part]["admin_cidrs"]:
             problems.append(
@@ -133,6 +138,9 @@ class Lookup:
         """Why the cloud would refuse a tag, and what to do; nothing if it takes it."""
         return ""
 
+    def describe(self, remark=""):
+        return [f"{', '.join(machines)}{remark}: {text}" for machines, text in self.problems]
+
     def check(self):
         if self.problems:
-            raise Problems([f"{', '.join(machines)}: {text}" for machines, text in self.problems])
+            raise Problems(self.describe())

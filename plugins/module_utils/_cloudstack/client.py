@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The one CloudStack client of the collection.
 
-`cs` signs and sends; what it leaves open is done here: paging that loses no machine, waiting when the cloud says so,
+`cs` sends the requests; what it leaves open is done here: paging that loses no machine, waiting when the cloud says so,
 trying reads again, several jobs side by side, and errors a person can act upon.
 """
 
@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import time
 import traceback
+from functools import partial
 
 from ansible.module_utils.basic import missing_required_lib
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds import client, network
@@ -30,6 +31,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.pages i
     rows_of,
 )
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.settings import resolve
+from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.signature import add_signature
 
 try:
     import cs
@@ -103,6 +105,8 @@ class CloudStack(client.Client):
             dangerous_no_tls_verify=settings.dangerous_no_tls_verify,
             session=session,
         )
+        if settings.secret:
+            self._cs._sign = partial(add_signature, settings.secret)  # `cs` has no option for this
 
     def call(self, command, **params):
         """What the server answers to `command`, without the wrappers around it."""

@@ -32,6 +32,11 @@ def rules_of(row):
     return {(protocol, *ports, network_text(cidr)) for cidr in cidrs}
 
 
+def leads_anywhere(row):
+    """Whether an egress rule is for all destinations."""
+    return ANYWHERE in [part.strip() for part in (text(row.get("destcidrlist")) or ANYWHERE).split(",")]
+
+
 def is_static_nat(address):
     return boolean(address.get("isstaticnat")) is True
 
@@ -180,6 +185,23 @@ class Networks:
             openfirewall=False,
         )
 
+    def forward_ports(self, name, address, ports, machine_id, network):
+        """Forward ports to the same ports of a machine. The tag marks the rule as the cluster's."""
+        made = self.make(
+            name,
+            "createPortForwardingRule",
+            ipaddressid=address["id"],
+            protocol="tcp",
+            publicport=ports[0],
+            publicendport=ports[1],
+            privateport=ports[0],
+            privateendport=ports[1],
+            virtualmachineid=machine_id,
+            networkid=network["id"],
+            openfirewall=False,
+        )
+        self.tag("PortForwardingRule", made["id"])
+
     def unforward(self, row):
         self.start(f"forwarded port {row.get('publicport')}", "deletePortForwardingRule", id=row["id"])
 
@@ -219,9 +241,18 @@ class Networks:
 
     def egress(self, network):
         """The rules that let everything out of a network."""
-        found = self.list("listEgressFirewallRules", networkid=network["id"])
+        found = filter(leads_anywhere, self.list("listEgressFirewallRules", networkid=network["id"]))
         inside = {(network_text(text(network.get("cidr")) or ANYWHERE)), ANYWHERE}
         return [row for row in found if any(rule[0] == "all" and rule[3] in inside for rule in rules_of(row))]
+
+    def own_egress(self, network):
+        """The cluster's egress rules. An account that may not list them has made none."""
+        try:
+            return [row for row in self.egress(network) if self.is_own(row)]
+        except CloudStackError as error:
+            if not error.refused:
+                raise
+            return []
 
     def let_out(self, network):
         cidr = text(network.get("cidr")) or ANYWHERE

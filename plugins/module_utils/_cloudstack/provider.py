@@ -17,7 +17,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._clouds.spread impo
     spread_groups,
     spread_name,
 )
-from ansible_collections.aurora.cluster.plugins.module_utils._clouds.wishes import cluster_mark
+from ansible_collections.aurora.cluster.plugins.module_utils._clouds.wishes import Lookup, cluster_mark
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.access import (
     AntiAffinity,
     KeyPair,
@@ -28,6 +28,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.client 
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.host import facts
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.listing import list_machines
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.public_access import NOT_WISHED, PublicAccess
+from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.templates import describe_foreign_origin
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.wanted import resolve_machines
 
 NOT_OFFERED, NOT_PERMITTED = 432, 531
@@ -146,7 +147,24 @@ class CloudStackProvider(provider.Provider):
         return resolve_machines(self, wishes)
 
     def obstacles(self, steps, machines):
-        """Addresses that are wished for and taken."""
+        return self._check_new_machines(steps) + self._find_taken_addresses(steps, machines)
+
+    def _check_new_machines(self, steps):
+        """What keeps new machines from being made. Of a machine that exists, it is only a warning."""
+        refused, warned = Lookup(), Lookup()
+        for step in [step for step in steps if step.wanted]:
+            for refusal in step.wanted.wish["refusals"]:
+                (refused if step.action == "deploy" else warned).problem(step.name, refusal)
+            if step.machine and (
+                origin := describe_foreign_origin(step.machine, step.wanted.wish["foreign_templates"])
+            ):
+                self.warnings.append(origin)
+        self.warnings += [
+            f"Keeping {text}" for text in warned.describe(" unchanged, but a new machine would be refused")
+        ]
+        return refused.describe()
+
+    def _find_taken_addresses(self, steps, machines):
         taken = {
             (text(card.get("networkid")), text(card.get("ipaddress"))): machine
             for machine in machines

@@ -4,11 +4,14 @@
 
 from __future__ import annotations
 
+import ipaddress
+
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds import access
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.errors import Problems
+from ansible_collections.aurora.cluster.plugins.module_utils._clouds.plan import groups_of
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.provider import FAILED, GONE, Part
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.rows import rows, text
-from ansible_collections.aurora.cluster.plugins.module_utils._clouds.wishes import cluster_mark
+from ansible_collections.aurora.cluster.plugins.module_utils._clouds.wishes import ROLE_TAG, cluster_mark
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.errors import CloudStackError
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.networks import (
     Networks,
@@ -16,12 +19,17 @@ from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.network
     is_static_nat,
     place_of,
 )
+from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.openings import (
+    read_forwarded_ports,
+    read_openings,
+    show_ports,
+)
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.public_layout import (
     Layout,
     Member,
     Thing,
+    forwards_in_the_way,
     in_the_way,
-    without_overlap,
 )
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.public_removal import NOT_OFFERED, Removal
 
@@ -51,7 +59,9 @@ class PublicAccess(Part):
         if not 1 <= self._wish["first_port"] <= 65535:
             raise Problems([f"public_access: first_port must be between 1 and 65535, got {self._wish['first_port']}"])
         self._layout.cidrs = [access.network(cidr) for cidr in self._wish["admin_cidrs"] or []]
-        self._layout.admin_ports = without_overlap(access.port_range(port) for port in self._wish["admin_ports"])
+        self._layout.admin_ports = [access.port_range(port) for port in self._wish["admin_ports"]]
+        self._layout.peer_cidrs = [access.network(cidr) for cidr in self._wish["peer_cidrs"]]
+        self._layout.openings = read_openings(self._wish)
         if warning := access.open_to_all(self._layout.cidrs):
             self.warnings.append(warning)
         self._layout.load()
@@ -79,17 +89,62 @@ class PublicAccess(Part):
         kind, name = str(network.get("type")), network.get("name")
         if not text(network.get("vpcid")):
             if kind.lower() == "isolated":
-                return None
+                return self._describe_missing_services(network, "Firewall")
             return f"network {name} is of type {kind} and has no firewall: remove public_access"
         acl = text(network.get("aclname"))
         if acl in (None, DEFAULT_DENY, self._acl_name):
-            return None
+            return self._describe_missing_services(network, "NetworkACL")
         return (
             f"tier {name} uses ACL {acl}, which does not belong to this cluster and will not be modified. Set the tier's ACL to "
             f"{DEFAULT_DENY} in the cloud console. The next run will then replace {DEFAULT_DENY} with the cluster ACL"
         )
 
+    def _describe_missing_services(self, network, guard):
+        """A network that lists no services may have them all."""
+        services = [text(row.get("name")) for row in rows(network.get("service"))]
+        needed = ["PortForwarding" if self._layout.forwarding else "StaticNat", guard]
+        missing = [service for service in needed if services and service not in services]
+        if not missing:
+            return None
+        return (
+            f"network {network.get('name')} does not provide {' and '.join(missing)}, which public_access needs for "
+            f"{self._wish['method']}. Use a network with another network offering"
+        )
+
     # The difference, and what is done about it
+
+    def _check_forwarded_ports(self):
+        """One address serves one tier, and forwards a port to one machine."""
+        layout, problems = self._layout, []
+        networks = {member.network["id"] for member in layout.members}
+        if len({layout.key(member) for member in layout.members}) < len(networks):
+            problems.append("port_forward cannot reach several tiers of one VPC through one address. Use static_nat")
+        for group in sorted({opening.group for opening in layout.openings}) if layout.forwarding else []:
+            members = [member for member in layout.members if group in member.groups]
+            if not members or len({layout.key(member) for member in members}) < len(members):
+                problems.append(
+                    f"port_forward forwards the public ports to one machine in the group {group}, but the group has "
+                    f"{', '.join(member.name for member in members) or 'no machine'}. Put one machine into the group, or use static_nat"
+                )
+        for member in layout.members:
+            problems += [
+                f"{show_ports(read_forwarded_ports(row))} on {row.get('ipaddress')} cannot be forwarded to {member.name}, because a rule "
+                f"already forwards to {row.get('virtualmachinename') or 'a machine'}. Delete that rule in the cloud console, or use other ports"
+                for row in layout.list_taken_ports(member)
+            ]
+        return problems
+
+    def _check_peers(self, steps):
+        """Only a VPC routes between networks. In an isolated network, the machines reach each other without a rule."""
+        networks = [network for step in steps if step.wanted for network in step.wanted.wish["networks"]]
+        if any(text(network.get("vpcid")) or not text(network.get("cidr")) for network in networks):
+            return []
+        own = [ipaddress.ip_network(network["cidr"], strict=False) for network in networks]
+        return [
+            f"peer_cidrs: {cidr} cannot reach an isolated network. Remove it, or use tiers of a VPC"
+            for cidr in self._layout.peer_cidrs
+            if not any(ipaddress.ip_network(cidr).overlaps(network) for network in own)
+        ]
 
     def _check_networks(self, steps):
         """An address in a network that a machine is not in would be acquired in vain: machines keep their networks."""
@@ -115,10 +170,13 @@ class PublicAccess(Part):
                 step.name,
                 step.machine.id if step.machine else None,
                 step.wanted.wish["networks"][0],
+                tuple(groups_of(step.wanted.tags.get(ROLE_TAG))),
             )
             for step in plan.steps
             if step.wanted
         ]
+        if problems := self._check_forwarded_ports() + self._check_peers(plan.steps):
+            raise Problems([f"public_access: {problem}" for problem in problems])
         have, want = self._layout.there(), self._layout.wanted()
         self._changes = have.keys() != want.keys()
         if not self._changes:
@@ -181,6 +239,8 @@ class PublicAccess(Part):
         have, want = self._layout.there(), self._layout.wanted()
         for row in in_the_way(have, want):
             self._nets.forbid(row)
+        for row in forwards_in_the_way(have, want):
+            self._nets.unforward(row)
         self._nets.finish()
         self._let_in(have, want)
         self._layout.load()
@@ -200,8 +260,10 @@ class PublicAccess(Part):
             self._nets.forbid(row)
         elif "acl" in kinds:
             self._nets.forbid_in_tier(row)
-        elif "forward" in kinds:
+        elif kinds & {"forward", "ports"}:
             self._nets.unforward(row)
+        elif "egress" in kinds:
+            self._nets.shut_in(row)
         elif "address" in kinds and self._nets.is_own(row):
             self._nets.release(row)
 
@@ -226,6 +288,9 @@ class PublicAccess(Part):
             if kind == "forward":
                 member = by_name[key[1]]
                 self._nets.forward(member.name, self._address(member), key[2], member.id, member.network)
+            elif kind == "ports":
+                member = by_name[key[1]]
+                self._nets.forward_ports(member.name, self._address(member), key[2:], member.id, member.network)
             elif kind == "nat":
                 member = by_name[key[1]]
                 self._nets.nat(self._address(member), member.id, member.network)

@@ -4,6 +4,7 @@
 
 ("address", KEY)                     a public address; KEY is a machine's name, or the place that ports are forwarded in
 ("forward", NAME, PORT)              ssh of the machine by this port of the address
+("ports", NAME, FIRST, LAST)         these ports of the address lead to the same ports of the machine
 ("nat", NAME)                        static NAT to the machine
 ("firewall", KEY, *RULE)             who may come in by the address of KEY
 ("tier", ID), ("acl", VPC, WAY, *RULE)   who may come in to, and go out of, a tier of a VPC
@@ -14,7 +15,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from ansible_collections.aurora.cluster.plugins.module_utils._clouds.access import rule_text
+from ansible_collections.aurora.cluster.plugins.module_utils._clouds.access import network_text, rule_text
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.errors import Problems
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.rows import integer, text
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.networks import (
@@ -24,8 +25,16 @@ from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.network
     place_of,
     rules_of,
 )
+from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.openings import (
+    SSH,
+    Opening,
+    list_rules,
+    overlap,
+    read_forwarded_ports,
+    show_ports,
+    without_overlap,
+)
 
-SSH = 22
 OUT = ("all", None, None, ANYWHERE)
 
 
@@ -35,6 +44,7 @@ class Member(NamedTuple):
     name: str
     id: str | None
     network: dict
+    groups: tuple = ()
 
 
 class Thing(NamedTuple):
@@ -56,15 +66,19 @@ def acl_text(way, rule, acl):
     return f"{rule_text(rule)} ({way} rule for tiers with ACL {acl})"
 
 
-def without_overlap(ranges):
-    """The same ports in ranges of which none overlap, since CloudStack refuses such firewall rules."""
-    joined = []
-    for first, last in sorted(ranges):
-        if joined and first <= joined[-1][1]:
-            joined[-1] = (joined[-1][0], max(last, joined[-1][1]))
-        else:
-            joined.append((first, last))
-    return joined
+def ports_text(ports, called, name):
+    return f"{show_ports(ports)} on {called} forwarded to {name}"
+
+
+def egress_text(network):
+    return f"all outgoing traffic is allowed from {network.get('name')}"
+
+
+def forwards_in_the_way(have, want):
+    """The rows of forwarded ports that nobody wants and that overlap with those which are to come."""
+    coming = [key[2:] for key in want.keys() - have.keys() if key[0] == "ports"]
+    going = [key for key in have.keys() - want.keys() if key[0] == "ports"]
+    return [have[key].row for key in going if any(overlap(key[2:], ports) for ports in coming)]
 
 
 def in_the_way(have, want):
@@ -96,7 +110,7 @@ class Layout:
         self.going = set()
         # Whether all members are there; else nothing that one of them may need is given up.
         self.complete = True
-        self.cidrs, self.admin_ports = [], []
+        self.cidrs, self.admin_ports, self.openings, self.peer_cidrs = [], [], [], []
         self._ports = {}
         # What networks do with what goes out, by their ids.
         self._out = {}
@@ -168,8 +182,10 @@ class Layout:
             taken = set(self._ports.values())
             for row in self._forwards_of(address):
                 if text(row.get("virtualmachineid")) not in self.going:
-                    first = integer(row.get("publicport")) or 0
-                    taken.update(range(first, (integer(row.get("publicendport")) or first) + 1))
+                    first, last = read_forwarded_ports(row)
+                    taken.update(range(first, last + 1))
+            for first, last in (opening.ports for opening in self.openings):
+                taken.update(range(first, last + 1))
             taken.update(self.port(other) for other in self.members if self.forward_to(other))
             free = (port for port in range(self._wish["first_port"], 65536) if port not in taken)
             self._ports[member.name] = next(free, None)
@@ -192,33 +208,42 @@ class Layout:
         want = {}
         for member in self.members:
             key, called = self.key(member), self._called(member)
+            vpc = text(member.network.get("vpcid"))
             want["address", key] = called
+            admin_ports = self.admin_ports
             if self.forwarding:
                 port = self.port(member)
                 want["forward", member.name, port] = f"SSH to {member.name} via port {port} on {called}"
-                ports = [(port, port)]
+                for ports in self.forwarded_ports(member):
+                    want[("ports", member.name, *ports)] = ports_text(ports, called, member.name)
+                # An ACL is about the machines' own ports.
+                admin_ports = [(SSH, SSH) if vpc else (port, port)]
             else:
                 want["nat", member.name] = f"static NAT from {called} to {member.name}"
-                ports = self.admin_ports
-            for first, last in ports:
-                for cidr in self.cidrs:
-                    self._want_rule(want, member, key, called, first, last, cidr)
-            if not text(member.network.get("vpcid")) and self._needs_way_out(member.network):
-                want["egress", member.network["id"]] = (
-                    f"all outgoing traffic is allowed from {member.network.get('name')}"
-                )
+            admins = [Opening(ports, cidr) for ports in admin_ports for cidr in self.cidrs]
+            rules = list_rules(admins + self._openings_of(member))
+            if vpc:
+                self._want_acl(want, member, vpc, rules)
+                continue
+            want.update({("firewall", key, *rule): f"{rule_text(rule)} to {called}" for rule in rules})
+            if self._needs_way_out(member.network):
+                want["egress", member.network["id"]] = egress_text(member.network)
         return want
 
-    def _want_rule(self, want, member, key, called, first, last, cidr):
-        vpc = text(member.network.get("vpcid"))
-        if not vpc:
-            rule = ("tcp", first, last, cidr)
-            want[("firewall", key, *rule)] = f"{rule_text(rule)} to {called}"
-            return
-        # An ACL is about the machines' own ports.
-        rule = ("tcp", *((SSH, SSH) if self.forwarding else (first, last)), cidr)
+    def _openings_of(self, member):
+        return [opening for opening in self.openings if not self.forwarding or opening.group in member.groups]
+
+    def forwarded_ports(self, member):
+        """The ports besides ssh that the shared address forwards to a member."""
+        return without_overlap(opening.ports for opening in self._openings_of(member)) if self.forwarding else []
+
+    def _want_acl(self, want, member, vpc, rules):
         want["tier", member.network["id"]] = f"tier {member.network.get('name')} uses ACL {self._acl_name}"
-        want[("acl", vpc, "ingress", *rule)] = acl_text("ingress", rule, self._acl_name)
+        # The ACL also filters what comes from another tier.
+        tiers = {text(other.network.get("cidr")) for other in self.members if place_of(other.network) == vpc} - {None}
+        peers = [*self.peer_cidrs, *(map(network_text, tiers) if len(tiers) > 1 else [])]
+        for rule in rules + [("all", None, None, cidr) for cidr in peers]:
+            want[("acl", vpc, "ingress", *rule)] = acl_text("ingress", rule, self._acl_name)
         if self._wish["egress"]:
             want[("acl", vpc, "egress", *OUT)] = acl_text("egress", OUT, self._acl_name)
 
@@ -248,29 +273,63 @@ class Layout:
             if self.forwarding and (row := self.forward_to(member)):
                 port = integer(row.get("publicport"))
                 have["forward", member.name, port] = Thing(f"SSH to {member.name} via port {port} on {called}", row)
+            self._ports_there(have, member, address, called)
             if self._natted(member):
                 have["nat", member.name] = Thing(f"static NAT from {called} to {member.name}", address)
             if not text(member.network.get("vpcid")):
                 self._firewall_there(have, address, key, called)
-                if self._needs_way_out(member.network):
-                    for row in self._nets.egress(member.network)[:1]:
-                        have["egress", member.network["id"]] = Thing(
-                            f"all outgoing traffic is allowed from {member.network.get('name')}", row
-                        )
+                for row in self._egress_there(member.network)[:1]:
+                    have["egress", member.network["id"]] = Thing(egress_text(member.network), row)
             self._tier_there(have, member)
         for row in self._left_over():
             have["address", row["id"]] = Thing(str(row.get("ipaddress")), row)
         return have
 
+    def _egress_there(self, network):
+        if not self._wish["egress"]:
+            return self._nets.own_egress(network)
+        return self._nets.egress(network) if self._needs_way_out(network) else []
+
+    def _serves(self, row, member):
+        """Whether a rule forwards ports as they are wanted for a member, with or without the cluster's tag."""
+        ports = read_forwarded_ports(row)
+        same = ports == read_forwarded_ports(row, "private") and str(row.get("protocol")).lower() == "tcp"
+        return same and text(row.get("virtualmachineid")) == member.id and ports in self.forwarded_ports(member)
+
+    def _ports_there(self, have, member, address, called):
+        """The cluster's forwarded ports besides ssh, and those of people that do the same."""
+        names = {other.id: other.name for other in self.members}
+        for row in self._forwards_of(address):
+            if self._nets.is_own(row) or self._serves(row, member):
+                ports = read_forwarded_ports(row)
+                name = names.get(text(row.get("virtualmachineid"))) or str(row.get("virtualmachinename"))
+                have[("ports", name, *ports)] = Thing(ports_text(ports, called, name), row)
+
+    def list_taken_ports(self, member):
+        """The rules that forward a port which is wanted for a member to somewhere else, and that are not the cluster's to remove."""
+        return [
+            row
+            for row in self._forwards_of(self.address(member))
+            if any(overlap(read_forwarded_ports(row), ports) for ports in self.forwarded_ports(member))
+            and str(row.get("protocol")).lower() == "tcp"
+            and not (self._nets.is_own(row) or self._serves(row, member))
+        ]
+
     def _firewall_there(self, have, address, key, called):
         """The rules of an address: all of one that the cluster acquired, those for the cluster's ports of another one."""
         own = self._nets.is_own(address)
         ports = {self.port(member) for member in self.members} if self.forwarding else set()
+        forwarded = [read_forwarded_ports(row) for row in self._forwards_of(address) if self._nets.is_own(row)]
+        forwarded += [opening.ports for opening in self.openings] if self.forwarding else []
+        forwarded = without_overlap(forwarded)
         for row in self._firewall:
             if text(row.get("ipaddressid")) != text(address["id"]) or self._is_of_others(address, row):
                 continue
             for rule in rules_of(row):
-                if own or (rule[1] == rule[2] and rule[1] in ports):
+                within = rule[0] == "tcp" and any(
+                    low <= (rule[1] or 0) and (rule[2] or 65535) <= high for low, high in forwarded
+                )
+                if own or within or (rule[1] == rule[2] and rule[1] in ports):
                     have[("firewall", key, *rule)] = Thing(f"{rule_text(rule)} to {called}", row)
                 elif rule[0] == "tcp" and any((rule[1] or 0) <= port <= (rule[2] or 65535) for port in ports):
                     said = f"The firewall on {called} allows {rule_text(rule)}, which is not in your configuration. Remove that rule manually."
@@ -281,10 +340,9 @@ class Layout:
         """Whether a rule is for a port that leads to a machine which stays and is not wanted any more."""
         wanted = {member.id for member in self.members} | self.going
         for forward in self._forwards_of(address):
-            if text(forward.get("virtualmachineid")) not in wanted:
-                port = integer(forward.get("publicport"))
-                if integer(row.get("startport")) == integer(row.get("endport")) == port:
-                    return True
+            stays = text(forward.get("virtualmachineid")) not in wanted and not self._nets.is_own(forward)
+            if stays and (integer(row.get("startport")), integer(row.get("endport"))) == read_forwarded_ports(forward):
+                return True
         return False
 
     def _tier_there(self, have, member):

@@ -9,6 +9,10 @@ from ansible_collections.aurora.cluster.plugins.module_utils._clouds.errors impo
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.rows import integer, rows, text
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.errors import CloudStackError
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.networks import is_source_nat, rules_of
+from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.openings import (
+    read_forwarded_ports,
+    show_ports,
+)
 
 NOT_OFFERED = (431, 432)
 
@@ -41,12 +45,11 @@ class Removal:
                 self._addresses.append(row)
         kept_ids = {row["id"] for row in kept}
         self._forwards = [row for row in to_going if text(row.get("ipaddressid")) in kept_ids]
-        ports = {(text(row.get("ipaddressid")), integer(row.get("publicport"))) for row in self._forwards}
+        ports = {(text(row.get("ipaddressid")), *read_forwarded_ports(row)) for row in self._forwards}
         self._firewall = [
             row
             for row in (nets.firewall() if ports else [])
-            if integer(row.get("startport")) == integer(row.get("endport"))
-            and (text(row.get("ipaddressid")), integer(row.get("startport"))) in ports
+            if (text(row.get("ipaddressid")), integer(row.get("startport")), integer(row.get("endport"))) in ports
         ]
         occupied = {text(card.get("networkid")) for machine in staying for card in rows(machine.row.get("nic"))}
         self._egress = [
@@ -75,7 +78,7 @@ class Removal:
             f"{row.get('ipaddress')}{' (source NAT address, remains allocated to its network)' if is_source_nat(row) else ''}"
             for row in self._addresses
         ]
-        found += [f"port {row.get('publicport')} on {row.get('ipaddress')}" for row in self._forwards]
+        found += [f"{show_ports(read_forwarded_ports(row))} on {row.get('ipaddress')}" for row in self._forwards]
         for row in self._firewall:
             found += [f"{rule_text(rule)} to {row.get('ipaddress')}" for rule in rules_of(row)]
         found += [f"all outgoing traffic is allowed from network {row.get('networkid')}" for row in self._egress]

@@ -62,8 +62,16 @@ def large_enough(lookup, memory):
     return sorted(str(row.get("name")) for row in rows if (integer(row.get("memory")) or 0) >= memory)
 
 
-def check_root_disk(lookup, wish, template):
-    """A root disk has room for its template at least."""
+def check_root_disk(lookup, wish, template, offering):
+    """A root disk has room for its template at least. The server ignores a size if the offering has its own."""
+    fixed = integer(offering.get("rootdisksize")) or 0
+    fixed = fixed // GIB or fixed  # some servers tell it in bytes
+    if fixed and wish["root_disk"] and wish["root_disk"] != fixed:
+        lookup.refuse_new(
+            wish["name"],
+            f"root_disk ({wish['root_disk']} GB) conflicts with offering {offering.get('name')}, which is fixed at {fixed} GB: "
+            "remove root_disk, or use a different offering",
+        )
     least = max(1, -(-(integer(template.get("size")) or 0) // GIB))
     if wish["root_disk"] and wish["root_disk"] < least:
         lookup.problem(

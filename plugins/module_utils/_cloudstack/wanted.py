@@ -40,6 +40,13 @@ class Resolver(Lookup):
         self._addresses = {}
         # Which template each name stands for.
         self.chosen = {}
+        # By machine: what keeps it from being made, and the templates of other accounts that have its template's name.
+        self._refusals = {}
+        self.foreign_templates = {}
+
+    def refuse_new(self, machine, text):
+        """Remember a problem that counts only if the machine has to be made."""
+        self._refusals.setdefault(machine, []).append(text)
 
     def list(self, command, **params):
         known = (command, tuple(sorted(params.items())))
@@ -77,7 +84,7 @@ class Resolver(Lookup):
             self._check_services(name, networks[0])
         if offering is None or template is None:
             return None
-        check_root_disk(self, wish, template)
+        check_root_disk(self, wish, template, offering)
         group_names = sorted([str(row.get("name")) for row in groups] + [self._group] * own_group)
         return Wanted(
             name=name,
@@ -110,6 +117,8 @@ class Resolver(Lookup):
                 "size": size,
                 "data_disk": data_disk,
                 "address": wish["address"],
+                "refusals": self._refusals.get(name, []),
+                "foreign_templates": self.foreign_templates.get(name, []),
             },
         )
 

@@ -24,8 +24,10 @@
           Specify your public key file, or create one with `ssh-keygen -t ed25519`."
       - wrong: "{{ closed and 'instances_cloudstack_admin_cidrs' | aurora.cluster._read | length == 0 }}"
         text: "instances_cloudstack_admin_cidrs is empty, so the machines would be unreachable. List the networks you connect from, such as 203.0.113.7/32."
-      - wrong: "{{ not __instances_cloudstack_has_group and 'instances_cloudstack_team_cidrs' | aurora.cluster._read | length > 0 }}"
-        text: "instances_cloudstack_team_cidrs needs a security group. Without one, unset the variable and give the teams a route or a VPN to the machines."
+      - wrong: "{{ unused | length > 0 }}"
+        text: "{{ unused | map('regex_replace', '^', 'instances_cloudstack_') | join(', ') }} would have no effect {{ __instances_cloudstack_kind.name }}:
+          restore the default. {{ __instances_cloudstack_kind.remedy }}"
+    unused: "{{ __instances_cloudstack_asked | dict2items | selectattr('value') | map(attribute='key') | select('in', __instances_cloudstack_kind.unused) }}"
     closed: "{{ __instances_cloudstack_has_group or instances_cloudstack_public_access | length > 0 }}"
     problems: "{{ checks | selectattr('wrong') | map(attribute='text') | list }}"
 

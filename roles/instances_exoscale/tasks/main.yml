@@ -24,6 +24,13 @@
           Specify your public key file, or create one with `ssh-keygen -t ed25519`."
       - wrong: "{{ instances_exoscale_security_group | length > 0 and 'instances_exoscale_admin_cidrs' | aurora.cluster._read | length == 0 }}"
         text: "instances_exoscale_admin_cidrs is empty, so the machines would be unreachable. List the networks you connect from, such as 203.0.113.7/32."
+      - wrong: "{{ instances_exoscale_security_group | length == 0 and of_group | length > 0 }}"
+        text: "{{ of_group | join(', ') }} would have no effect without a security group: restore the default, or set instances_exoscale_security_group."
+    of_group: >-
+      {{ (['instances_exoscale_admin_cidrs'] if 'instances_exoscale_admin_cidrs' | aurora.cluster._read else [])
+      + (['instances_exoscale_team_cidrs'] if 'instances_exoscale_team_cidrs' | aurora.cluster._read else [])
+      + (['instances_exoscale_peer_cidrs'] if 'instances_exoscale_peer_cidrs' | aurora.cluster._read else [])
+      + (['instances_exoscale_public_ports'] if 'instances_exoscale_public_ports' | aurora.cluster._read else []) }}
     problems: "{{ checks | selectattr('wrong') | map(attribute='text') | list }}"
 
 - name: Create the machines and remove stale host keys

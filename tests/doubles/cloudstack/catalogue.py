@@ -26,11 +26,18 @@ def list_templates(request: Request) -> list[dict]:
         raise ApiError(431, "Filter all can be specified by admin only", 4350)
     rows = request.cloud.rows["template"]
     asked, own = request.params["templatefilter"].lower(), request.owner()
-    if asked in ("executable", "sharedexecutable"):
-        # Public ones and the owner's are executable; those that were granted to the owner are shared.
-        account = own.get("project") or own["account"]
-        owned = [row for row in rows if row["ispublic"] or account in (row.get("account"), row.get("project"))]
-        rows = owned if asked == "executable" else [row for row in rows if account in row.get("_sharedwith", ())]
+    account = own.get("project") or own["account"]
+    owned = [row for row in rows if account == (row.get("project") or row.get("account"))]
+    # The public templates of all accounts are executable; templates that were granted to the owner are shared.
+    rows = {
+        "self": owned,
+        "selfexecutable": [row for row in owned if row["isready"]],
+        "featured": [row for row in rows if row["ispublic"] and row["isfeatured"]],
+        "community": [row for row in rows if row["ispublic"] and not row["isfeatured"]],
+        "executable": [row for row in rows if row["ispublic"] or row in owned],
+        "sharedexecutable": [row for row in rows if account in row.get("_sharedwith", ())],
+        "all": rows,
+    }[asked]
     return filtered(request, rows, ("name", "zoneid"))
 
 

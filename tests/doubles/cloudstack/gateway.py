@@ -15,9 +15,12 @@ import threading
 import time
 
 from .cloud import Cloud
+from .networking import forwarded_ports
 
 NETWORK = "127.66.0.0/24"
 INTERVAL = 0.2
+# Static NAT passes on every port; the double listens on these.
+NAT_PORTS = (22, 5050, 5051, 8081)
 
 
 def lets_in(cloud: Cloud, address: dict, public_port: int, private_port: int, network: dict, source: str) -> bool:
@@ -37,7 +40,7 @@ def lets_in(cloud: Cloud, address: dict, public_port: int, private_port: int, ne
     )
 
 
-def ways(cloud: Cloud) -> dict[tuple[str, int], tuple[dict, dict, dict, int]]:
+def ways(cloud: Cloud, nat_ports: tuple[int, ...] = NAT_PORTS) -> dict[tuple[str, int], tuple[dict, dict, dict, int]]:
     """Return what each public port leads to: address, machine, network and the machine's port."""
     found = {}
     for rule in cloud.rows["portforwardingrule"]:
@@ -47,14 +50,13 @@ def ways(cloud: Cloud) -> dict[tuple[str, int], tuple[dict, dict, dict, int]]:
         )
         if address and machine:
             network = cloud.by_id("network", rule["networkid"])
-            found[address["ipaddress"], int(rule["publicport"])] = (address, machine, network, int(rule["privateport"]))
+            for private, public in enumerate(forwarded_ports(rule), start=int(rule["privateport"])):
+                found[address["ipaddress"], public] = (address, machine, network, private)
     for address in cloud.rows["publicipaddress"]:
         machine = cloud.by_id("machine", address.get("virtualmachineid"))
         if address["isstaticnat"] and machine:
             network = cloud.by_id("network", machine["nic"][0]["networkid"])
-            found.update(
-                {(address["ipaddress"], port): (address, machine, network, port) for port in (22, 5050, 5051, 8081)}
-            )
+            found.update({(address["ipaddress"], port): (address, machine, network, port) for port in nat_ports})
     return found
 
 

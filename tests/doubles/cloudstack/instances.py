@@ -273,7 +273,8 @@ def deploy(request: Request) -> tuple:
         address == nic.get("ipaddress") for row in cloud.rows["machine"] for nic in row.get("nic") or []
     ):
         raise ApiError(533, f"Unable to acquire Guest IP address {address}", 4350)
-    disk = request.number("rootdisksize")
+    # The size in an offering replaces the requested size, without an error.
+    disk = offering.get("rootdisksize") or request.number("rootdisksize")
     if disk is not None and disk * 1024**3 < template["size"]:
         raise ApiError(431, "Unable to deploy: root disk size is smaller than the template's", 4350)
     name = request.get("name") or f"VM-{uuid.uuid4()}"

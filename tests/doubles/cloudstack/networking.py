@@ -169,6 +169,10 @@ def check_place(request: Request, address: dict, machine: dict) -> dict:
 # Forwarded ports
 
 
+def forwarded_ports(rule: dict) -> range:
+    return range(int(rule["publicport"]), int(rule.get("publicendport") or rule["publicport"]) + 1)
+
+
 @command("listPortForwardingRules", "list", "portforwardingrule")
 def list_forwardings(request: Request) -> list[dict]:
     return filtered(request, owned_rows(request, "portforwardingrule"), ("ipaddressid", "networkid"))
@@ -182,14 +186,16 @@ def forward(request: Request) -> tuple:
     if address["isstaticnat"]:
         raise ApiError(537, "The address has static nat", 4350)
     ports = {name: str(request.number(name)) for name in ("publicport", "privateport")}
-    taken = [row["publicport"] for row in cloud.rows["portforwardingrule"] if row["ipaddressid"] == address["id"]]
-    if ports["publicport"] in taken:
+    for side in ("public", "private"):
+        ports[f"{side}endport"] = request.get(f"{side}endport") or ports[f"{side}port"]
+    others = [row for row in cloud.rows["portforwardingrule"] if row["ipaddressid"] == address["id"]]
+    if any(row["networkid"] != network["id"] for row in others):
+        raise ApiError(431, "The address is associated with another tier", 4350)
+    if any({*forwarded_ports(ports)} & {*forwarded_ports(row)} for row in others):
         raise ApiError(537, f"The range specified, {ports['publicport']}, conflicts with rule", 4390)
     row = {
         "protocol": request.need("protocol").lower(),
         **ports,
-        "publicendport": ports["publicport"],
-        "privateendport": ports["privateport"],
         "ipaddressid": address["id"],
         "ipaddress": address["ipaddress"],
         "virtualmachineid": machine["id"],
@@ -253,7 +259,9 @@ def let_out(request: Request) -> tuple:
     if network["type"] != "Isolated" or "vpcid" in network:
         raise ApiError(431, "Egress rules are for isolated networks outside of VPCs", 4350)
     rule = {**ports_of(request), "cidrlist": networks_of(request, network["cidr"])}
-    if any(overlap(rule, row) for row in request.cloud.rows["egressrule"] if row["networkid"] == network["id"]):
+    rule["destcidrlist"] = request.get("destcidrlist") or ""
+    others = [row for row in request.cloud.rows["egressrule"] if row["networkid"] == network["id"]]
+    if any(overlap(rule, row) and rule["destcidrlist"] == row.get("destcidrlist", "") for row in others):
         raise ApiError(537, "The range specified conflicts with a rule", 4390)
     row = {**rule, "networkid": network["id"], "state": "Active", "tags": [], **owner_of_row(network)}
     return job(request, "egressrule", row, "firewallrule")

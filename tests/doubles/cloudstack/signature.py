@@ -14,10 +14,10 @@ from .cloud import ApiError, User
 REFUSED = "unable to verify user credentials and/or request signature"
 
 
-def sign(params: dict[str, str], secret: str, tilde: str = "~") -> str:
-    """Sign as the API guide says. `tilde` is how the sign is written, about which encoders differ."""
+def sign(params: dict[str, str], secret: str) -> str:
+    """Sign as the server does. Java's encoder, unlike Python's, encodes the tilde."""
     pairs = sorted(
-        (name.lower(), quote(value, safe="*").replace("~", tilde).lower())
+        (name.lower(), quote(value, safe="*").replace("~", "%7E").lower())
         for name, value in params.items()
         if name.lower() != "signature"
     )
@@ -44,7 +44,7 @@ def authenticate(params: dict[str, str], users: dict[str, User], hardened: bool)
     """Return the user, or answer as the API does: one text for whatever was wrong. Names are in small letters here."""
     user = users.get(params.get("apikey", ""))
     given = params.get("signature", "")
-    if user is None or given not in (sign(params, user.secret), sign(params, user.secret, "%7E")):
+    if user is None or given != sign(params, user.secret):
         raise ApiError(401, REFUSED)
     check_time(params, hardened)
     return user

@@ -11,6 +11,7 @@ KINDS = {
     "uservm": ("machine",),
     "virtualmachine": ("machine",),
     "publicipaddress": ("publicipaddress",),
+    "portforwardingrule": ("portforwardingrule",),
     "firewallrule": ("firewallrule", "egressrule"),
 }
 

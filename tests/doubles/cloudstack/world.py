@@ -78,6 +78,8 @@ def populate(cloud: Cloud, basic_network: str | None = None) -> None:
                     "isready": True,
                     "isfeatured": True,
                     "ispublic": True,
+                    "arch": "x86_64",
+                    **owner_of("system"),
                     "passwordenabled": False,
                     "size": 2 * 1024**3,
                     "ostypename": template,

@@ -182,6 +182,7 @@ def test_a_new_machine_has_no_old_host_key_at_any_address(play, sample, tmp_path
     (tmp_path / "present.yml").write_text(PRESENT)
     machines = [{"name": "m1", "networks": ["cluster", "storage"]}]
     variables = {"instances_cloudstack_zone": "advanced", "instances_cloudstack_security_group": ""}
+    variables["instances_cloudstack_admin_cidrs"] = []
     done = play(tmp_path / "present.yml", **variables, instances_cloudstack_machines=machines)
     assert done.returncode == 0, said(done)
     assert known.read_text() == f"10.202.0.3 {key}\n"
@@ -191,6 +192,56 @@ def test_networks_are_not_opened_without_a_word_on_who_may_come(play, double):
     done = play("playbooks/provision.yml", "--check", **ISOLATED, instances_cloudstack_admin_cidrs=[])
     assert done.returncode == 2
     assert "instances_cloudstack_admin_cidrs is empty" in said(done)
+
+
+def prefixed(**variables):
+    return {f"instances_cloudstack_{name}": value for name, value in variables.items()}
+
+
+@pytest.mark.parametrize(
+    ("kind", "teams"),
+    [
+        (prefixed(zone="advanced-sg"), True),
+        ({**ISOLATED, **prefixed(public_access="static_nat")}, True),
+        ({**ISOLATED, **prefixed(networks=["tier"])}, False),
+    ],
+    ids=["security group", "static_nat", "port_forward"],
+)
+def test_public_and_team_ports_open_in_each_kind_of_network(play, kind, teams):
+    machines = [{"name": "front", "groups": ["cluster_balancer"]}]
+    asked = prefixed(machines=machines, public_ports=[80, 443], team_cidrs=["198.51.100.0/24"] * teams)
+    done = play("playbooks/provision.yml", "--check", "--diff", **{**kind, **asked})
+    assert done.returncode == 0, said(done)
+    assert re.findall(r"tcp (\S+) from 0.0.0.0/0", said(done)) == ["443", "80"]
+    assert re.findall(r"tcp (\S+) from 198.51.100.0/24", said(done)) == ["1338", "8443"] * teams
+
+
+@pytest.mark.parametrize(
+    ("kind", "unused"),
+    [
+        ({}, "public_address first_port egress"),
+        ({"public_access": "port_forward"}, "admin_ports team_cidrs security_group"),
+        ({"public_access": "static_nat"}, "security_group first_port"),
+        (
+            {"security_group": ""},
+            "admin_cidrs admin_ports team_cidrs public_ports peer_cidrs public_address first_port egress",
+        ),
+    ],
+)
+def test_a_variable_without_effect_in_this_kind_of_network_is_refused(play, double, kind, unused):
+    everything = {
+        "admin_ports": [22, 9090],
+        "team_cidrs": "198.51.100.0/24",
+        "public_ports": [80],
+        "peer_cidrs": ["10.0.0.0/8"],
+        "security_group": "mine",
+        "public_address": "192.0.2.1",
+        "first_port": 3000,
+        "egress": "no",
+    }
+    done = play("playbooks/provision.yml", **prefixed(**{**everything, **kind}))
+    assert f"- {', '.join(prefixed(**dict.fromkeys(unused.split())))} would have no effect" in said(done)
+    assert (done.returncode, writes(double)) == (2, [])
 
 
 def test_a_machine_needs_the_memory_of_all_its_groups(play, double):

@@ -98,6 +98,13 @@ def test_the_sample_says_what_it_would_make(play, double):
 
 
 @pytest.mark.ansible
+def test_ports_and_networks_are_refused_without_a_security_group(play, double):
+    done = play("playbooks/provision.yml", instances_exoscale_security_group="", instances_exoscale_public_ports=[80])
+    assert "instances_exoscale_admin_cidrs, instances_exoscale_public_ports would have no effect" in said(done)
+    assert (done.returncode, writes(double)) == (2, [])
+
+
+@pytest.mark.ansible
 def test_another_cluster_is_made_beside_the_samples(play, double):
     double.add_instance("zookeeper1", labels={"aurora_cluster": "aurora"})
     done = play("playbooks/provision.yml", "--check", "--diff", instances_exoscale_cluster="blue")

@@ -406,7 +406,7 @@ def test_bad_wishes(run, double, fields, text):
 def test_a_network_that_brings_no_keys_is_told_before_the_first_machine(run, double, services, told):
     """CloudStack refuses such a machine; others, in other networks, would be made and cost money."""
     [row] = [row for row in double.cloud.rows["network"] if row["name"] == "cluster"]
-    row["service"] = [{"name": name} for name in services]
+    row["service"] = [{"name": name} for name in (*services, "PortForwarding", "Firewall")]
     wanted = isolated("a")
     wanted["machines"] += isolated("b", network="storage")["machines"]
     result = run(**wanted)

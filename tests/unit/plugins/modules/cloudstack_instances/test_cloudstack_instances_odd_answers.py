@@ -358,5 +358,7 @@ def test_servers_that_tell_no_count_are_asked_twice_and_no_more(ask, world):
         said.pop("count", None)
     world.answers["listVirtualMachines"] = {"virtualmachine": [MACHINE]}
     assert ask()["changed"] is False
-    for command in ("listZones", "listServiceOfferings", "listTemplates", "listVirtualMachines"):
+    for command in ("listZones", "listServiceOfferings", "listVirtualMachines"):
         assert len(world.sent(command)) == 2
+    filters = [params["templatefilter"] for params in world.sent("listTemplates")]
+    assert sorted(filters) == sorted(["executable", "sharedexecutable", "self"] * 2)

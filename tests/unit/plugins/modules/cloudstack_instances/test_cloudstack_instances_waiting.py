@@ -129,7 +129,7 @@ def test_a_machine_on_its_way_is_told_as_well(run, double, logged):
     run(job_timeout=0, **wish("a"))
     assert not any("Waiting" in text for text in logged)
     double.server.intercept = lambda command, params: row.update(
-        state="Running" if double.cloud.calls[command] > 5 else row["state"]
+        state="Running" if double.cloud.calls["listVirtualMachines"] > 5 else row["state"]
     )
     assert run(**wish("a"))["failed"] is False
     assert any(text.startswith("Waiting for a (Migrating) [") for text in logged)
