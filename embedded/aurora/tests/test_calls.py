@@ -280,7 +280,7 @@ def test_what_has_no_effect_is_said(server):
 def test_missing_arguments_and_calls_are_named(server):
     assert server.call("killTasks", message="x")["responseCode"] == "ERROR"
     assert "'job'" in server.call("killTasks", message="x")["details"][0]["message"]
-    assert "setQuota is not supported" in refusal(server.call("setQuota", ownerRole="x"))
+    assert "snapshot is not supported" in refusal(server.call("snapshot"))
     assert "cron" in refusal(server.call("createJob", description={**JOB, "cronSchedule": "* * * * *"}))
 
 

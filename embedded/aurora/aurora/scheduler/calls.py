@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..common.states import ACTIVE, KEY, LAUNCHED, TERMINAL, WAITING
 from ..protocol.structures import CALLS
-from . import configs, maintenance, store, update_calls
+from . import configs, cron, maintenance, quota, store, update_calls
 from .tasks import MALFORMED, Refused, Updating, job_of, matching, path_of
 from .update_calls import Answer, Call, Fields
 
@@ -58,7 +58,14 @@ def get_jobs(scheduler: Scheduler, ownerRole: str = "") -> Answer:
     jobs: dict[str, list[Fields]] = {}
     for task in find(scheduler, {"role": ownerRole, "statuses": ACTIVE}):
         jobs.setdefault(path_of(job_of(task)), []).append(task["assignedTask"]["task"])
-    return {"getJobsResult": {"configs": [describe(found[-1], len(found)) for found in jobs.values()]}}
+    described = {path: describe(found[-1], len(found)) for path, found in jobs.items()}
+    return {"getJobsResult": {"configs": [*(described | find_templates(scheduler, ownerRole)).values()]}}
+
+
+def find_templates(scheduler: Scheduler, role: str) -> dict[str, Fields]:
+    """Return path -> JobConfiguration of each cron job of a role, or of all."""
+    found = {path: job for path, job in sorted(scheduler.crons.known.items()) if role in ("", job["key"]["role"])}
+    return {path: {**job, "taskConfig": configs.complete(job["taskConfig"])} for path, job in found.items()}
 
 
 def describe(config: Fields, instances: int) -> Fields:
@@ -81,9 +88,11 @@ def get_tier_configs(_scheduler: Scheduler) -> Answer:
 
 
 def populate(scheduler: Scheduler, description: Fields) -> Answer:
-    refuse_cron(description)
-    config = accept(description)
-    scheduler.check(config, description.get("instanceCount"))
+    if description.get("cronSchedule"):
+        config = accept_template(scheduler, description)["taskConfig"]
+    else:
+        config = accept(description)
+        scheduler.check(config, description.get("instanceCount"))
     return {"populateJobResult": {"taskConfig": configs.complete(config)}}
 
 
@@ -102,13 +111,9 @@ def accept(description: Fields) -> Fields:
     return {"owner": description["owner"], **config} if "owner" in description else config
 
 
-def refuse_cron(description: Fields) -> None:
-    if description.get("cronSchedule"):
-        raise Refused("Not supported by the embedded scheduler: cron jobs")
-
-
 def create_job(scheduler: Scheduler, description: Fields) -> Answer:
-    refuse_cron(description)
+    if description.get("cronSchedule"):
+        raise Refused("A job with a cron schedule cannot be created: use `aurora cron schedule`")
     scheduler.create(accept(description), description.get("instanceCount"))
     return None
 
@@ -135,6 +140,46 @@ def add_instances(scheduler: Scheduler, key: Fields, count: int) -> Answer:
     return None
 
 
+# --- cron jobs -------------------------------------------------------------------------------------------------------
+
+
+def accept_template(scheduler: Scheduler, description: Fields) -> Fields:
+    """Return what is stored of a cron job's JobConfiguration."""
+    config = accept(description)
+    scheduler.check(config, description.get("instanceCount"))
+    if not description.get("cronSchedule"):
+        raise Refused(f"Job {path_of(config['job'])} has no cron schedule")
+    template = {"cronCollisionPolicy": "KILL_EXISTING", **description, "taskConfig": config}
+    cron.check(template, path_of(config["job"]))
+    return template
+
+
+def schedule_cron_job(scheduler: Scheduler, description: Fields) -> Answer:
+    scheduler.crons.schedule(accept_template(scheduler, description))
+    return None
+
+
+def replace_cron_template(scheduler: Scheduler, config: Fields) -> Answer:
+    template = accept_template(scheduler, config)
+    scheduler.updates.refuse_during(template["key"])
+    scheduler.crons.require_template(template["key"])
+    scheduler.crons.schedule(template)
+    return None
+
+
+def deschedule_cron_job(scheduler: Scheduler, job: Fields) -> Answer:
+    scheduler.updates.refuse_during(job)
+    if path_of(job) not in scheduler.crons.known:
+        return f"Job {path_of(job)} is not scheduled with cron"
+    scheduler.crons.deschedule(path_of(job))
+    return None
+
+
+def start_cron_job(scheduler: Scheduler, job: Fields) -> Answer:
+    scheduler.crons.require_template(job)
+    return scheduler.crons.trigger(path_of(job))
+
+
 # --- summaries -------------------------------------------------------------------------------------------------------
 
 
@@ -149,37 +194,38 @@ def jobs_of(scheduler: Scheduler, role: str) -> dict[str, list[Fields]]:
 def get_job_summary(scheduler: Scheduler, role: str = "") -> Answer:
     groups = {"pendingTaskCount": WAITING, "activeTaskCount": LAUNCHED}
     groups |= {"finishedTaskCount": ("FINISHED", "KILLED"), "failedTaskCount": ("FAILED", "LOST")}
-    summaries = []
-    for tasks in jobs_of(scheduler, role).values():
-        shown = [task for task in tasks if task["status"] in ACTIVE] or tasks
+    jobs, templates, summaries = jobs_of(scheduler, role), find_templates(scheduler, role), []
+    for path in {**jobs, **templates}:
+        tasks = jobs.get(path, [])
         stats = {name: sum(task["status"] in states for task in tasks) for name, states in groups.items()}
-        summaries.append({"job": describe(shown[-1]["assignedTask"]["task"], len(shown)), "stats": stats})
+        if path in templates:
+            summaries.append(
+                {"job": templates[path], "stats": stats, "nextCronRunMs": int(scheduler.crons.due[path] * 1000)}
+            )
+        else:
+            shown = [task for task in tasks if task["status"] in ACTIVE] or tasks
+            summaries.append({"job": describe(shown[-1]["assignedTask"]["task"], len(shown)), "stats": stats})
     return {"jobSummaryResult": {"summaries": summaries}}
 
 
 def get_role_summary(scheduler: Scheduler) -> Answer:
-    counts = collections.Counter(path.partition("/")[0] for path in jobs_of(scheduler, ""))
-    summaries = [{"role": role, "jobCount": count, "cronJobCount": 0} for role, count in counts.items()]
+    jobs = collections.Counter(path.partition("/")[0] for path in jobs_of(scheduler, ""))
+    crons = collections.Counter(path.partition("/")[0] for path in scheduler.crons.known)
+    summaries = [{"role": role, "jobCount": jobs[role], "cronJobCount": crons[role]} for role in jobs + crons]
     return {"roleSummaryResult": {"summaries": summaries}}
 
 
 def get_config_summary(scheduler: Scheduler, job: Fields) -> Answer:
-    groups = update_calls.shown(configs.groups(scheduler.updates.configs(job)))
+    groups = update_calls.shown(configs.groups(scheduler.updates.configs(job), scheduler.updates.is_limited(job)))
     return {"configSummaryResult": {"summary": {"key": job, "groups": groups}}}
 
 
 def get_quota(scheduler: Scheduler, ownerRole: str) -> Answer:
-    """Return what the role's tasks take. There are no quotas, which others' clients are told as 0."""
-    sums: dict[str, collections.Counter] = collections.defaultdict(collections.Counter)
-    for task in find(scheduler, {"role": ownerRole, "statuses": ACTIVE}):
-        config = configs.complete(task["assignedTask"]["task"])
-        kind = "prod" if config["production"] else "nonProd"
-        kind += "Dedicated" if any(item["name"] == "dedicated" for item in config["constraints"]) else "Shared"
-        for resource in config["resources"]:
-            sums[f"{kind}Consumption"].update({name: n for name, n in resource.items() if name != "namedPort"})
-    names = ["quota", *(f"{kind}{pool}Consumption" for kind in ("prod", "nonProd") for pool in ("Shared", "Dedicated"))]
-    amounts = {name: {"numCpus": 0.0, "ramMb": 0, "diskMb": 0} | sums[name] for name in names}
-    result = {name: {"resources": [{kind: value} for kind, value in found.items()]} for name, found in amounts.items()}
+    """Return the role's quota, which is told as 0 where it has none, and what it uses."""
+    amounts = {"quota": scheduler.quotas.known.get(ownerRole) or dict(zip(quota.UNITS, quota.NOTHING, strict=True))}
+    for pool in quota.POOLS:
+        amounts[f"{pool}Consumption"] = dict(zip(quota.UNITS, scheduler.quotas.count_use(ownerRole, pool), strict=True))
+    result = {name: {"resources": [{kind: found[kind]} for kind in quota.UNITS]} for name, found in amounts.items()}
     return {"getQuotaResult": result}
 
 
@@ -192,6 +238,11 @@ def set_mode(mode: str, result: str) -> Call:
 
 def maintenance_status(scheduler: Scheduler, hosts: Fields) -> Answer:
     return {"maintenanceStatusResult": {"statuses": maintenance.status(scheduler, hosts)}}
+
+
+def set_quota(scheduler: Scheduler, ownerRole: str, quota: Fields) -> Answer:
+    scheduler.quotas.set_quota(ownerRole, quota.get("resources") or [])
+    return None
 
 
 def list_backups(scheduler: Scheduler) -> Answer:
@@ -234,8 +285,12 @@ READING: dict[str, Call] = {
 CHANGING: dict[str, Call] = {
     "addInstances": add_instances,
     "createJob": create_job,
+    "descheduleCronJob": deschedule_cron_job,
     "killTasks": kill_tasks,
+    "replaceCronTemplate": replace_cron_template,
     "restartShards": restart_shards,
+    "scheduleCronJob": schedule_cron_job,
+    "startCronJob": start_cron_job,
     **update_calls.CHANGING,
 }
 ADMIN: dict[str, Call] = {
@@ -245,20 +300,25 @@ ADMIN: dict[str, Call] = {
     "maintenanceStatus": maintenance_status,
     "performBackup": perform_backup,
     "pruneTasks": prune_tasks,
+    "setQuota": set_quota,
     "startMaintenance": set_mode("SCHEDULED", "startMaintenanceResult"),
     "triggerExplicitTaskReconciliation": reconcile,
     "triggerImplicitTaskReconciliation": lambda scheduler: scheduler.reconcile(),
 }
 TABLE = READING | CHANGING | ADMIN
 UNLOCKED = ("createJob",)  # takes the lock itself, and only for moments
-BESIDE = {
-    "getQuota": "The embedded scheduler does not support quotas"
-}  # what is said with an answer that is empty for a reason
+
+
+def find_remark(scheduler: Scheduler, call: str, arguments: Fields) -> str | None:
+    """Return what is said beside a result. Clients tell a missing quota from one of 0 by this remark."""
+    if call == "getQuota" and arguments["ownerRole"] not in scheduler.quotas.known:
+        return f"The role {arguments['ownerRole']} has no quota, so the embedded scheduler does not limit it."
+    return configs.notes(brought(arguments)) if call in CHANGING else None
 
 
 def brought(arguments: Fields) -> Fields:
     """Return the tasks' configuration that comes with a call, if one does."""
-    about: Fields = arguments.get("description") or arguments.get("request") or {}
+    about: Fields = arguments.get("description") or arguments.get("request") or arguments.get("config") or {}
     return about.get("taskConfig") or {}
 
 
@@ -290,6 +350,7 @@ def answer(scheduler: Scheduler, call: str, arguments: Fields) -> Fields:
             return response("ERROR", f"{call}({CALLS[call]}): {error}", **server)
         with contextlib.nullcontext() if call in UNLOCKED else scheduler.changing():
             found = TABLE[call](scheduler, **arguments)
+            remark = find_remark(scheduler, call, arguments)
     except Refused as error:
         code = "JOB_UPDATING_ERROR" if isinstance(error, Updating) else "INVALID_REQUEST"
         return response(code, str(error), result=error.result, **server)
@@ -299,5 +360,4 @@ def answer(scheduler: Scheduler, call: str, arguments: Fields) -> Fields:
         log.exception("%s", call)
         return response("ERROR", f"{call} failed: {error!r}", **server)
     result, said = (found, None) if isinstance(found, dict) else (None, found)
-    unused = configs.notes(brought(arguments)) if call in CHANGING else None
-    return response("OK", said or unused or BESIDE.get(call), result=result, **server)
+    return response("OK", said or remark, result=result, **server)

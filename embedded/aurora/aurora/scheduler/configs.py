@@ -37,12 +37,16 @@ AS_AURORA = "asAurora"
 WITHOUT_EFFECT = ("priority", "partitionPolicy", "slaPolicy")
 
 
+def is_production(config: Config) -> bool:
+    return not TIERS.get(config.get("tier", DEFAULT_TIER), TIERS[DEFAULT_TIER])["preemptible"]
+
+
 def complete(config: Config) -> Config:
     """Return it with all that others' clients read, whichever client it came from."""
     found = {**DEFAULTS, **{name: value for name, value in config.items() if value is not None}}
     if found["container"] == {"mesos": {}}:
         found["container"] = DEFAULTS["container"]
-    return {**found, "production": not TIERS.get(found["tier"], TIERS[DEFAULT_TIER])["preemptible"]}
+    return {**found, "production": is_production(found)}
 
 
 def accept(config: Config) -> Config:
@@ -150,10 +154,15 @@ def meaning(config: Config) -> tuple[Hashable, Hashable]:
     return known[1]
 
 
-def same(config: Config, other: Config | None) -> bool:
-    """Return whether a task with the one need not be replaced by a task with the other."""
+def same(config: Config, other: Config | None, limited: bool = False) -> bool:
+    """Return whether a task with the one need not be replaced by a task with the other.
+
+    limited: the role has a quota. Only then does it matter whether a tier is for production.
+    """
     if other is None or config is other:
         return other is not None
+    if limited and is_production(config) != is_production(other):
+        return False
     (does, told), (did, said) = meaning(config), meaning(other)
     unsaid = any(not (AS_AURORA in one or known) for one, known in ((config, told), (other, said)))
     return does == did and (told == said or unsaid)
@@ -166,9 +175,9 @@ def share(tasks: Iterable[Config]) -> None:
         assigned["task"] = found.setdefault(json.dumps(assigned["task"], sort_keys=True), assigned["task"])
 
 
-def groups(configs: dict[int, Config]) -> list[list[Any]]:
+def groups(configs: dict[int, Config], limited: bool = False) -> list[list[Any]]:
     """Return [[instances, their configuration]] of {instance: configuration}, where one stands for all of its meaning."""
     found: dict[Hashable, list[Any]] = {}
     for instance, config in sorted(configs.items()):
-        found.setdefault(meaning(config), [[], config])[0].append(instance)
+        found.setdefault((meaning(config), limited and is_production(config)), [[], config])[0].append(instance)
     return [*found.values()]

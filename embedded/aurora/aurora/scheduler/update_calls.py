@@ -204,11 +204,12 @@ def get_diff(scheduler: Scheduler, request: Fields) -> Answer:
     key = description["taskConfig"]["job"]
     old, change = scheduler.updates.configs(key), scheduler.updates.diff(key, description, only, trim=True)
     touched = {*change["remove"], *(i for group, _config in change["update"] for i in group)}
+    limited = scheduler.updates.is_limited(key)
     groups = {
         "add": [[change["add"], description["taskConfig"]]] if change["add"] else [],
-        "remove": configs.groups({i: old[i] for i in change["remove"]}),
+        "remove": configs.groups({i: old[i] for i in change["remove"]}, limited),
         "update": change["update"],
-        "unchanged": configs.groups({i: config for i, config in old.items() if i not in touched}),
+        "unchanged": configs.groups({i: config for i, config in old.items() if i not in touched}, limited),
     }
     return {"getJobUpdateDiffResult": {name: shown(found) for name, found in groups.items()}}
 

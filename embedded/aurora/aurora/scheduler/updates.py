@@ -47,7 +47,7 @@ def check_earlier(update: Fields, name: str) -> None:
 def list_failures(tasks: list[Fields], target: Fields | None, update: Fields) -> list[Fields]:
     """Return those of an instance's tasks that the update started for this target, and that have ended by themselves."""
     ended = [t for t in tasks if t["status"] in ("FAILED", "FINISHED") and t.get("update") == update["id"]]
-    return [task for task in ended if same(task["assignedTask"]["task"], target)]
+    return [task for task in ended if same(task["assignedTask"]["task"], target, "limited" in update)]
 
 
 def explain_failures(failures: list[Fields], cluster: str) -> str:
@@ -68,7 +68,7 @@ def progress(tasks, target, update, age):
         return "failed"
     if not (active := next((task for task in tasks if task["status"] in ACTIVE), None)):
         return "waits" if target else "done"
-    if not same(active["assignedTask"]["task"], target):
+    if not same(active["assignedTask"]["task"], target, "limited" in update):
         return "changes" if active["status"] == "KILLING" else "waits"
     return "done" if active["status"] == "RUNNING" and age(active) >= update["settings"]["watch_secs"] else "changes"
 
@@ -124,6 +124,9 @@ class Updates:
         if update and update["status"] in GOING:
             raise Updating(f"Job {path_of(key)} is being updated; wait for update {update['id']} or abort it")
 
+    def is_limited(self, key: Fields) -> bool:
+        return key["role"] in self.store.tables["quotas"]
+
     def configs(self, key):
         """{active instance: its configuration}, without those that are being killed."""
         check_shape(key, KEY, "job")
@@ -133,10 +136,12 @@ class Updates:
     def add(self, key, instance, count):
         """More instances like one that there is. Returns their numbers."""
         self.refuse_during(key)
+        self.scheduler.crons.refuse_template(key)
         old = self.configs(key)
         if instance not in old or count < 1:
             raise Refused(f"Instance {instance} of {path_of(key)} is not active, or {count} is not above 0")
         self.scheduler.check(old[instance], len(old) + count)
+        self.scheduler.quotas.check_instances(old[instance], count)
         last = max(task["assignedTask"]["instanceId"] for task in self.scheduler.tasks(*ACTIVE, job=key))
         new = [*range(last + 1, last + 1 + count)]
         for number in new:
@@ -148,12 +153,17 @@ class Updates:
         that the job has no longer."""
         old, config, count = self.configs(key), description["taskConfig"], description["instanceCount"]
         self.scheduler.check(config, count)
+        self.scheduler.crons.refuse_template(key)
+        limited = self.is_limited(key)
         wanted = {*old, *range(count)} if only is None else {*only}
         meant = [i for i in sorted({*old, *range(count)}) if i in wanted]
         new = [i for i in meant if i < count or not (trim or only is None)]
-        changed = {i: old[i] for i in new if i in old and not same(config, old[i])}
+        changed = {i: old[i] for i in new if i in old and not same(config, old[i], limited)}
         change = {"add": [i for i in new if i not in old], "remove": [i for i in meant if i not in new]}
-        return change | {"update": groups(changed), "unchanged": [i for i in new if i in old and i not in changed]}
+        return change | {
+            "update": groups(changed, limited),
+            "unchanged": [i for i in new if i in old and i not in changed],
+        }
 
     def start(self, description, instances=None, message=None, trim=False):
         """The new update's id, or None where nothing would change."""
@@ -174,9 +184,12 @@ class Updates:
         update = {"id": str(uuid.uuid4()), "job": key, "user": user, "settings": settings, "config": config}
         update |= {"instances": touched, "remove": change["remove"], "done": [], "events": []}
         update |= {"metadata": description["metadata"]} if description.get("metadata") else {}
+        update |= {"limited": True} if self.is_limited(key) else {}
+        update["before"] = groups({i: old[i] for i in touched if i in old}, "limited" in update)
+        self.scheduler.quotas.check_update(update)
         if latest := self.known.get(path_of(key)):
             self.store.put(latest["id"], latest, "history")
-        self.to(update | {"before": groups({i: old[i] for i in touched if i in old})}, "ROLLING_FORWARD", message)
+        self.to(update, "ROLLING_FORWARD", message)
         return update["id"]
 
     def to(self, update, status, message=None):

@@ -1,0 +1,120 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Cron jobs: templates, which are Aurora's JobConfiguration, and their runs.
+
+Only templates are stored. A new leader plans from the present, so a run that was due without a leader is lost.
+"""
+
+import datetime
+import logging
+import re
+import time
+import zoneinfo
+from typing import Any
+
+from ..common.cron import check_schedule, find_next_run, parse_schedule
+from ..common.states import ACTIVE
+from .tasks import KEY, Refused, check_config, check_shape, path_of
+
+Fields = dict[str, Any]
+
+log = logging.getLogger("cron")
+POLICIES = ("KILL_EXISTING", "CANCEL_NEW")
+TEMPLATE = {"key": KEY, "taskConfig": dict, "instanceCount": int, "cronSchedule": str, "cronCollisionPolicy": str}
+
+
+def check(template: Fields, path: str) -> None:
+    """Raises Refused unless this is a template that can be stored under this name, and planned."""
+    check_shape(template, TEMPLATE, "cron job")
+    check_config(template["taskConfig"])
+    if path != path_of(template["key"]) or template["key"] != template["taskConfig"]["job"]:
+        raise Refused("the cron job's record has an invalid job key")
+    if template["taskConfig"]["isService"]:
+        raise Refused("A service task may not be run on a cron schedule")
+    if (policy := template["cronCollisionPolicy"]) not in POLICIES:
+        raise Refused(f"The cron collision policy {policy} is not supported: use {' or '.join(POLICIES)}")
+    if why := check_schedule(template["cronSchedule"]):
+        raise Refused(why)
+
+
+def find_zone(name: str) -> datetime.tzinfo:
+    """Return the time zone of -cron_timezone. As upstream, an unknown name means GMT."""
+    if offset := re.fullmatch(r"GMT(?:([+-])([01]?\d)(?::?([0-5]\d))?)?", name, re.ASCII):  # Java's form
+        ahead = datetime.timedelta(hours=int(offset[2] or 0), minutes=int(offset[3] or 0))
+        return datetime.timezone(-ahead if offset[1] == "-" else ahead, name)
+    try:
+        return zoneinfo.ZoneInfo(name)
+    except (KeyError, OSError, ValueError):
+        log.error("cron jobs run by GMT, because -cron_timezone=%s is not a time zone such as Europe/Berlin", name)
+        return find_zone("GMT")
+
+
+class Crons:
+    def __init__(self, scheduler: Any) -> None:
+        self.scheduler, self.store = scheduler, scheduler.store
+        self.known: dict[str, Fields] = scheduler.store.tables["crons"]
+        self.zone = find_zone(scheduler.flags.cron_timezone)
+        self.due: dict[str, float] = {}  # path -> the time of its next run
+        self.waiting: dict[str, Fields] = {}  # path -> the template of a run that waits for the end of the run before
+        for path in self.known:
+            self.plan_run(path)
+
+    def plan_run(self, path: str) -> None:
+        self.due[path] = find_next_run(parse_schedule(self.known[path]["cronSchedule"]), time.time(), self.zone)
+
+    def require_template(self, key: Fields) -> None:
+        if path_of(key) not in self.known:
+            raise Refused(f"Job {path_of(key)} is not scheduled with cron")
+
+    def refuse_template(self, key: Fields) -> None:
+        if path_of(key) in self.known:
+            raise Refused(
+                f"Job {path_of(key)} is a cron job: change it with `aurora cron schedule`, or remove it with `aurora cron deschedule`"
+            )
+
+    def schedule(self, template: Fields) -> None:
+        """Create or replace a template that was checked. No task is touched."""
+        key, path = template["key"], path_of(template["key"])
+        old = self.known.get(path)
+        self.scheduler.updates.refuse_during(key)
+        if not old and self.scheduler.tasks(*ACTIVE, job=key):
+            raise Refused(f"Job already exists: {path} has active tasks, and is not a cron job")
+        self.scheduler.quotas.check_template(template, old)
+        self.store.put(path, template, "crons")
+        if not old or old["cronSchedule"] != template["cronSchedule"]:
+            self.plan_run(path)
+
+    def deschedule(self, path: str) -> None:
+        self.store.delete(path, "crons")
+        del self.due[path]
+        self.waiting.pop(path, None)
+
+    def trigger(self, path: str) -> str | None:
+        """Begin a run, as the template's policy allows. Return why it is dropped, if it is."""
+        template = self.known[path]
+        active = self.scheduler.tasks(*ACTIVE, job=template["key"])
+        if path in self.waiting or (active and template["cronCollisionPolicy"] == "CANCEL_NEW"):
+            log.info("dropping a run of %s, because the run before is still active", path)
+            return f"The run of {path} was dropped, because the run before is still active."
+        for task in active:
+            self.scheduler.attempt(task, self.scheduler.stop_task, "KILLING", "Killed by the next run of the cron job")
+        self.waiting[path] = template
+        self.start_run(path)
+        return None
+
+    def start_run(self, path: str) -> None:
+        """Create the tasks of the run that waits, if the run before has ended."""
+        if not self.scheduler.tasks(*ACTIVE, job=self.waiting[path]["key"]):
+            template = self.waiting.pop(path)
+            for instance in range(template["instanceCount"]):
+                self.scheduler.set_status(self.scheduler.make_task(template["taskConfig"], instance), "PENDING")
+
+    def tick(self) -> None:
+        for path in self.known:
+            try:
+                if path in self.waiting:
+                    self.start_run(path)
+                if self.due[path] <= time.time():
+                    self.plan_run(path)
+                    self.trigger(path)
+            except Exception:
+                log.exception("a run of %s could not start", path)

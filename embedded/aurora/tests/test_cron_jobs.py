@@ -1,0 +1,142 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Cron jobs of the embedded scheduler, through Aurora's calls."""
+
+import datetime
+from types import SimpleNamespace
+
+import pytest
+from aurora.scheduler import calls, cron
+from served import refusal
+from test_quotas import make_cron, make_job, ok
+from test_scheduler import report
+from test_update_calls import request
+
+NIGHT = make_cron()["key"]
+NOON = 1798804800  # 2027-01-01 12:00 UTC
+
+
+@pytest.fixture
+def clock(monkeypatch):
+    made = SimpleNamespace(now=NOON)
+    monkeypatch.setattr(cron, "time", SimpleNamespace(time=lambda: made.now))
+    return made
+
+
+def list_states(server):
+    return sorted(task["status"] for task in server.tasks(jobKeys=[NIGHT]))
+
+
+def test_job_runs_at_its_times_until_it_is_descheduled(server, clock):
+    ok(server.call("scheduleCronJob", description=make_cron(instances=2, schedule="*/5 * * * *")))
+    summaries = server.result("getJobSummary", role="www-data")["summaries"]
+    assert [summary.get("nextCronRunMs") for summary in summaries] == [None, (NOON + 300) * 1000]
+    assert server.result("getRoleSummary")["summaries"] == [{"role": "www-data", "jobCount": 1, "cronJobCount": 1}]
+    clock.now += 299
+    server.turn()
+    assert list_states(server) == []
+    clock.now += 1
+    server.turn()
+    report(server.scheduler, "TASK_FINISHED", "RUNNING")
+    server.turn()
+    assert list_states(server) == ["FINISHED"] * 2
+    clock.now += 3600  # what was missed makes one run
+    server.turn()
+    (job,) = [job for job in server.result("getJobs")["configs"] if job["key"] == NIGHT]
+    assert (job["cronSchedule"], job["cronCollisionPolicy"]) == ("*/5 * * * *", "KILL_EXISTING")
+    assert ok(server.call("descheduleCronJob", job=NIGHT)) == []
+    clock.now += 3600
+    server.turn()
+    assert list_states(server) == ["FINISHED"] * 2 + ["RUNNING"] * 2
+    assert "is not scheduled" in ok(server.call("descheduleCronJob", job=NIGHT))[0]
+
+
+@pytest.fixture
+def collision(server):
+    """The server, with a run that waits for the end of the run before."""
+    ok(server.call("scheduleCronJob", description=make_cron()))
+    for _run in range(2):
+        server.turn()
+        ok(server.call("startCronJob", job=NIGHT))
+    server.scheduler.tick()
+    assert list_states(server) == ["KILLING"]
+    return server
+
+
+def test_run_waits_with_the_template_of_its_trigger(collision):
+    ok(collision.call("replaceCronTemplate", config=make_cron(instances=3)))
+    assert "dropped" in ok(collision.call("startCronJob", job=NIGHT))[0]
+    collision.turn()
+    assert list_states(collision) == ["KILLED", "RUNNING"]
+
+
+def test_run_that_waits_goes_with_its_template(collision):
+    ok(collision.call("descheduleCronJob", job=NIGHT))
+    collision.turn()
+    assert list_states(collision) == ["KILLED"]
+
+
+def test_cancel_new_drops_the_run_for_good(server):
+    ok(server.call("scheduleCronJob", description=make_cron(policy="CANCEL_NEW")))
+    assert [len(ok(server.call("startCronJob", job=NIGHT))) for _run in range(2)] == [0, 1]
+    server.turn()
+    ok(server.call("killTasks", job=NIGHT))
+    server.turn()
+    assert (list_states(server), [*server.scheduler.crons.known]) == (["KILLED"], ["www-data/prod/night"])
+
+
+@pytest.mark.parametrize(
+    ("description", "said"),
+    [
+        (make_cron(isService=True), "A service task may not"),
+        (make_cron(schedule=None), "has no cron schedule"),
+        (make_cron(schedule="@daily"), "expected five fields"),
+        (make_cron(policy="RUN_OVERLAP"), "RUN_OVERLAP is not supported"),
+        (make_cron(instances=0), "Invalid instance count"),
+        (make_cron("hello"), "has active tasks"),
+        ({**make_cron(), "key": {**NIGHT, "role": "root"}}, "does not match"),
+    ],
+)
+def test_wrong_template_is_refused(server, description, said):
+    assert said in refusal(server.call("scheduleCronJob", description=description))
+    assert server.scheduler.crons.known == {}
+
+
+def test_a_key_is_a_cron_job_or_another_job(server):
+    assert "not scheduled" in refusal(server.call("replaceCronTemplate", config=make_cron()))
+    assert "not scheduled" in refusal(server.call("startCronJob", job=NIGHT))
+    ok(server.call("scheduleCronJob", description=make_cron()))
+    for call, arguments in {
+        "createJob": {"description": make_job("night")},
+        "addInstances": {"key": {"jobKey": NIGHT, "instanceId": 0}, "count": 1},
+        "startJobUpdate": {"request": request(config={"job": NIGHT})},
+    }.items():
+        assert "is a cron job" in refusal(server.call(call, **arguments))
+    ok(server.call("startJobUpdate", request=request()))
+    web = make_cron("web")
+    for call, arguments in {
+        "scheduleCronJob": {"description": web},
+        "replaceCronTemplate": {"config": web},
+        "descheduleCronJob": {"job": web["key"]},
+    }.items():
+        assert server.call(call, **arguments)["responseCode"] == "JOB_UPDATING_ERROR"
+
+
+def test_calls_need_the_permission_for_their_job():
+    for call, arguments in {
+        "scheduleCronJob": {"description": make_cron()},
+        "replaceCronTemplate": {"config": make_cron()},
+        "descheduleCronJob": {"job": NIGHT},
+        "startCronJob": {"job": NIGHT},
+    }.items():
+        assert calls.permission(call, arguments) == ["thrift.AuroraSchedulerManager", call, "www-data", "prod", "night"]
+    assert calls.permission("setQuota", {"ownerRole": "www-data"}) == ["thrift.AuroraAdmin", "setQuota"]
+
+
+@pytest.mark.parametrize(
+    ("name", "hours"), [("GMT", 0), ("GMT-3:30", -3.5), ("Asia/Tokyo", 9), ("Mars/Olympus", None), ("", None)]
+)
+def test_time_zone(name, hours, caplog):
+    assert (
+        datetime.datetime.fromtimestamp(NOON, cron.find_zone(name)).utcoffset().total_seconds() == (hours or 0) * 3600
+    )
+    assert ("cron jobs run by GMT" in caplog.text) == (hours is None)
