@@ -104,7 +104,6 @@ def _refused_by_embedded(job: saved.Job) -> str:
     container, resources = config.get("container") or {}, config.get("resources") or []
     executor = (config.get("executorConfig") or {}).get("name")
     asked = {
-        "cron jobs": job.cron,
         "Docker containers": "docker" in container,
         "container images": (container.get("mesos") or {}).get("image"),
         "container volumes": (container.get("mesos") or {}).get("volumes"),
@@ -143,12 +142,9 @@ def job_plan(path: str, new: str) -> dict[str, Any]:
         again = "keeps its schedule" if job.cron else f"{count} task{'s' if count > 1 else ''} will be restarted"
         rows.append((job.path, "refused" if job.path in refused else "move", refused.get(job.path, again)))
     lines = aligned([("JOB", "STATE", "WHY"), *rows]) if rows else ["There are no jobs."]
-    quotas = (
-        [
-            f"The quota for role {role} will be lost: the embedded scheduler does not support quotas."
-            for role in backup.quotas
-        ]
-        if new == EMBEDDED
-        else []
-    )
+    quotas = [f"The role {role} keeps its quota." for role in sorted(backup.quotas)]
+    quotas += [
+        f"The role {role} has no limit now, and will get the quota that its jobs of the tier preferred need."
+        for role in sorted(backup.needed)
+    ]
     return {"lines": [*lines, *backup.remarks, *quotas], "refused": refused, "framework": framework_of(data)}

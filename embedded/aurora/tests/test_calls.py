@@ -149,7 +149,7 @@ def test_every_change_needs_a_permission_of_its_own(aurora):
     calls = aurora.api.calls
     for name in calls.CHANGING:
         about = JOB | {"taskConfig": TASK | {"job": KEY}}
-        values = {"job": KEY, "description": about, "request": about, "key": {"job": KEY}}
+        values = {"job": KEY, "description": about, "request": about, "config": about, "key": {"job": KEY}}
         values |= {"key": {"jobKey": KEY}} if name == "addInstances" else {}
         wanted = {n: v for n, v in values.items() if f" {n} " in wire.CALLS[name]}
         assert calls.permission(name, wanted) == ["thrift.AuroraSchedulerManager", name, *KEY.values()]

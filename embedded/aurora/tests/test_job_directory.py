@@ -113,6 +113,20 @@ def test_a_plan_is_shown_and_then_carried_out(play, world, tmp_path):
     assert (code, "1 in total: 1 same." in said) == (0, True), said
 
 
+def test_a_quota_and_a_cron_job_are_deployed(play, world):
+    (play.directory / "quota.aurora").write_text("quotas = {'www-data': Resources(cpu=4, ram=2 * GB, disk=10 * GB)}\n")
+    night = JOB.format(name="night", seconds=1, cluster="example")
+    night = night.replace("Service(", "Job(cron_schedule='0 3 29 2 *', tier='preferred', ")
+    (play.directory / "night.aurora").write_text(night)
+    code, said = play()
+    assert code == 0, said
+    assert world.scheduler.quotas.known == {"www-data": {"numCpus": 4, "ramMb": 2048, "diskMb": 10240}}
+    assert [*world.scheduler.crons.known] == ["www-data/prod/night"]
+    (play.directory / "more.aurora").write_text(night.replace("night", "more").replace("cpu=0.1", "cpu=2"))
+    code, said = play()
+    assert (code, "exceeds the quota of www-data: CPU 4.2 of 4" in said, "2 same" in said) == (2, True, True), said
+
+
 def test_nothing_changes_with_an_error_in_one_file(play, world):
     play.write("web")
     (play.directory / "other.aurora").write_text("jobs = []\njobs += unknown\n")

@@ -286,13 +286,21 @@ def test_a_job_that_ends_runs_once_for_each_version(many, world, monkeypatch):  
     assert many.plan() == {"www-data/prod/load": ("create", "previously ran with different settings")}
 
 
-def test_what_this_scheduler_does_not_do_is_refused_with_its_reason(many):
-    cron = service("night").replace("Service(", "Job(cron_schedule='0 3 * * *', ")
-    many.texts = {"a.aurora": cron, "b.aurora": "quotas = {'www-data': Resources(cpu=4, ram=2*GB, disk=10*GB)}\n"}
-    assert many.plan() == {
-        "www-data": ("refused", "The embedded scheduler does not support quotas"),
-        "www-data/prod/night": ("refused", "Not supported by the embedded scheduler: cron jobs"),
-    }
+def test_a_role_without_a_limit_gets_its_first_quota(many, world):  # noqa: F811
+    def write(instances, cpu=None):
+        web = service("web", instances=instances).replace("Service(", "Service(tier='preferred', ")
+        quota = f"quotas = {{'www-data': Resources(cpu={cpu}, ram=GB, disk=GB)}}\n"
+        many.texts = {"a.aurora": web.replace("cpu=0.1", "cpu=0.25") + (quota if cpu else "")}
+
+    write(4)
+    assert many.apply()["service www-data/prod/web"][0] == "done"
+    write(4, cpu=0.5)
+    assert many.plan()["www-data"][1].startswith("too low for the role's production jobs")
+    write(2, cpu=0.5)  # the scheduler takes this quota only after the update
+    assert {status for status, _said in many.apply().values()} == {"done"}
+    assert world.scheduler.quotas.known["www-data"]["numCpus"] == 0.5
+    write(3)
+    assert many.plan()["www-data/prod/web"][1].startswith("exceeds the quota of www-data")
 
 
 def test_tasks_that_find_no_agent_fail_the_job_with_the_reason(many):

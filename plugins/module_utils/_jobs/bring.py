@@ -60,15 +60,20 @@ def refused(leader: Leader, jobs: list[Job]) -> dict[str, str]:
 def without_quota(leader: Leader, saved: Saved) -> dict[str, list[dict]]:
     """Return role -> quota of the roles that have none here. If the scheduler has no quotas, the backup's remarks say so instead."""
     found = {}
-    for role, resources in saved.quotas.items():
+    for role, resources in {**saved.needed, **saved.quotas}.items():
         answer = leader.answer("getQuota", ownerRole=role)
-        if reason := words(answer):  # only the embedded scheduler adds words to this answer
-            saved.remarks.append(f"Skipping the quota for {role}. {reason}.")
+        said = words(answer)  # only by the embedded scheduler, and only for a role without a limit
+        if said and role in saved.needed:
             continue
-        has = answer["result"]["getQuotaResult"]["quota"]["resources"]
-        if not any(amount for resource in has for amount in resource.values()):
+        if "not support" in said:  # up to release 1.0.0
+            saved.remarks.append(f"Skipping the quota for {role}. {said}.")
+        elif said or (_is_zero(answer["result"]["getQuotaResult"]["quota"]["resources"]) and not _is_zero(resources)):
             found[role] = resources
     return found
+
+
+def _is_zero(resources: list[dict]) -> bool:
+    return not any(amount for resource in resources for amount in resource.values())
 
 
 def _wants(job: Job) -> tuple[dict[str, float], str]:

@@ -76,6 +76,7 @@ class Saved(NamedTuple):
     jobs: list[Job]
     quotas: dict[str, list[dict]]  # role -> resources
     remarks: list[str]  # what cannot come over as it was
+    needed: dict[str, list[dict]]  # the same as quotas, for roles that had no limit in the embedded scheduler
 
 
 def path_of(key: dict) -> str:
@@ -111,9 +112,14 @@ def _tables(data: bytes) -> dict:
                 {**task, "assignedTask": {**task["assignedTask"], "task": _fitting(task["assignedTask"]["task"])}}
                 for task in found["tasks"].values()
             ]
+            crons = [{"jobConfiguration": _fit_template(template)} for template in found.get("crons", {}).values()]
+            quotas = [
+                {"role": role, "quota": {"resources": [{name: quota[name]} for name in AMOUNTS]}}
+                for role, quota in found.get("quotas", {}).items()
+            ]
         except (AttributeError, LookupError, TypeError, ValueError, RecursionError) as error:
             raise NoBackup(f"{NONE} ({error!r})") from None
-        return {"tasks": tasks}
+        return {"tasks": tasks, "cronJobs": crons, "quotaConfigurations": quotas}
     try:
         found = wire.unpack_structure("Snapshot", data)
     except wire.Malformed as error:
@@ -160,6 +166,13 @@ def _fitting(config: dict) -> dict:
     if not config.get("asAurora") and "executorConfig" in fits:
         fits["executorConfig"] = _mark_as_former(fits["executorConfig"])
     return {**fits, "maxTaskFailures": fits.get("maxTaskFailures") or 1}
+
+
+def _fit_template(template: dict) -> dict:
+    """Return a cron job of the embedded scheduler as scheduleCronJob takes it."""
+    fits = {name: template[name] for name in ("key", "cronSchedule", "cronCollisionPolicy", "instanceCount")}
+    owner = {"owner": template["owner"]} if template.get("owner") else {}
+    return {**fits, **owner, "taskConfig": _fitting(template["taskConfig"])}
 
 
 def _frozen(value: object) -> object:
@@ -228,10 +241,16 @@ def read(data: bytes) -> Saved:
             "`aurora quota get` on the old cluster and set them with `aurora-admin set_quota`."
         )
     quotas = {row["role"]: row["quota"]["resources"] for row in tables.get("quotaConfigurations", [])}
-    quotas = quotas or _quotas_of_preferred(jobs if data[:1] == b"{" else [])
+    unlimited = [job for job in jobs if data[:1] == b"{" and job.description["key"]["role"] not in quotas]
     seconds = tables.get("timestamp", 0) / 1000
     made = datetime.datetime.fromtimestamp(seconds, datetime.timezone.utc).strftime("%Y-%m-%d %H:%M UTC")
-    return Saved(made if seconds else "", sorted(jobs, key=lambda job: job.path), quotas, remarks)
+    return Saved(
+        made if seconds else "",
+        sorted(jobs, key=lambda job: job.path),
+        quotas,
+        remarks,
+        _quotas_of_preferred(unlimited),
+    )
 
 
 def describe_excess(path: str) -> str:

@@ -58,20 +58,20 @@ def test_jobs_of_the_embedded_scheduler_move(tmp_path):
 
 
 def test_jobs_of_the_tier_preferred_get_the_quota_that_they_need():
-    """The upstream scheduler refuses them without one, which the embedded scheduler does not have."""
+    """The upstream scheduler refuses them without one. The embedded scheduler takes them."""
     found = saved.read(backup_of_embedded(config(tier="preferred"), config("other")))
-    assert found.quotas == {"www-data": [{"numCpus": 1.0}, {"ramMb": 128}, {"diskMb": 64}]}
+    assert found.needed == {"www-data": [{"numCpus": 1.0}, {"ramMb": 128}, {"diskMb": 64}]}
 
 
-def test_cron_jobs_and_quotas_do_not_go_to_the_embedded_scheduler(tmp_path):
+def test_cron_jobs_and_quotas_go_to_the_embedded_scheduler(tmp_path):
     data = gzip.decompress(RECORDED.read_bytes())
     (tmp_path / "jobs").write_bytes(data)
     plan = _replacement.job_plan(str(tmp_path / "jobs"), "embedded")
     crons = {job.path for job in saved.read(data).jobs if job.cron}
     assert crons
-    assert {path for path, reason in plan["refused"].items() if "cron jobs" in reason} == crons
+    assert {line.split()[0] for line in plan["lines"] if line.endswith("keeps its schedule")} == crons
     assert plan["framework"]
-    assert any("quota" in line for line in plan["lines"])
+    assert "The role www-data keeps its quota." in plan["lines"]
 
 
 @pytest.mark.parametrize(

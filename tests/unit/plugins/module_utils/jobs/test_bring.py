@@ -116,9 +116,9 @@ def test_jobs_are_created_once(aurora):
 
 
 def test_quotas_are_left_out_where_the_scheduler_has_none(aurora, tmp_path):
-    """The embedded scheduler says so with an answer of zeros. The jobs come over, and the run ends without an error."""
+    """The embedded scheduler of 1.0.0 says so with an answer of zeros. The jobs come over, and the run ends without an error."""
     scheduler, here = aurora
-    scheduler.beside["getQuota"] = "The embedded scheduler has no quotas"
+    scheduler.beside["getQuota"] = "The embedded scheduler does not support quotas"
     quota = {"role": "www-data", "quota": {"resources": [{"numCpus": 8.0}]}}
     snapshot = {"timestamp": 1, "tasks": [task(0, config("web"))], "quotaConfigurations": [quota]}
     (tmp_path / "backup").write_bytes(wire.pack_structure("Snapshot", snapshot))
@@ -127,7 +127,7 @@ def test_quotas_are_left_out_where_the_scheduler_has_none(aurora, tmp_path):
     done = aurora_import.carry(wanted, only_look=False)
     assert scheduler.changes == ["createJob web"]
     assert (done["quotas"], done["refused"], done["late"]) == ([], {}, {})
-    assert done["remarks"] == ["Skipping the quota for www-data. The embedded scheduler has no quotas."]
+    assert done["remarks"] == ["Skipping the quota for www-data. The embedded scheduler does not support quotas."]
 
 
 def test_a_job_that_has_done_its_work_is_known_and_one_that_was_ended_is_not(aurora):
