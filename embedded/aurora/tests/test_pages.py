@@ -19,7 +19,7 @@ def task(name, cmdline):
 base = dict(cluster='example', role='www-data', environment='prod')
 serve = 'echo serving on {{thermos.ports[http]}}; while true; do sleep 5; done'
 jobs = [
-    Service(task=task('web', serve), instances=2, constraints={'rack': 'r1,r2'}, **base),
+    Service(task=task('web', serve), instances=2, constraints={'rack': 'r1,r2'}, update_config=UpdateConfig(watch_secs=0), **base),
     Service(task=task('waits', 'sleep 60'), constraints={'zone': 'nowhere'}, **base),
     Service(task=task('fails', 'echo no >&2; exit 3'), **base),
     Job(task=task('once', 'true'), **base),
@@ -37,7 +37,9 @@ def cluster(installed):
         found.url = found.start_scheduler("only", "127.0.0.19", initial_flapping_task_delay="5mins")
         until("it leads", lambda: get(f"{found.url}/leaderhealth")[0] == 200)
         (found.base / "jobs.aurora").write_text(JOBS)
-        for name in ("web", "waits", "fails", "once"):
+        said = found.aurora("update", "start", "example/www-data/prod/web", "jobs.aurora")
+        found.update = re.search(r"/update/([\w-]+)", said[1] + said[2])[1]
+        for name in ("waits", "fails", "once"):
             ok(found, "job", "create", f"example/www-data/prod/{name}", "jobs.aurora")
         ok(found, "job", "create", "example/nobody/devel/once", "jobs.aurora")
         until("web runs", lambda: [t["status"] for t in tasks(found, "web")] == ["RUNNING"] * 2)
@@ -74,6 +76,7 @@ def paths(cluster):
         f"{cluster.url}/scheduler/www-data/prod/web",
         f"{cluster.url}/scheduler/www-data/prod/waits",
         f"{cluster.url}/scheduler/www-data/prod/fails",
+        f"{cluster.url}/scheduler/www-data/prod/web/update/{cluster.update}",
         f"{cluster.url}/agents",
         f"{cluster.observer}/main",
         f"{cluster.observer}/task/{task}",

@@ -175,14 +175,25 @@ class Api(web.Handler):
     # --- pages -------------------------------------------------------------------------------------------------------
 
     def get_scheduler(self, where):
-        """All jobs, those of a role or environment, or the tasks of one, by the length of the path."""
-        where = where[:3] if where[3:4] in ([], ["update"]) else where
+        """All jobs, those of a role or environment, one job, or one of its updates, by the length of the path."""
+        if len(where) > 3 and where[3:] != ["update"]:
+            return self.send_update(where[:3], "/".join(where[3:]).removeprefix("update/"))
+        where = where[:3]
         kind = "jobs" if len(where) < 3 else "job"
         with self.program.scheduler.lock:
             shown = getattr(pages, kind)(self.program.scheduler, where)
-        if where and not any(shown.get(part) for part in ("jobs", "active", "ended", "updates_of")):
+        parts = ["jobs", "active", "ended", "updates_of", "crons", *(["quotas"] if len(where) == 1 else [])]
+        if where and not any(shown.get(part) for part in parts):
             raise web.Problem(404, "No such role or job")
-        self.send_page(f"{kind}.html", cluster=self.program.flags.cluster_name, where=where, **shown)
+        return self.send_page(f"{kind}.html", cluster=self.program.flags.cluster_name, where=where, **shown)
+
+    def send_update(self, where: list[str], update_id: str) -> None:
+        with self.program.scheduler.lock:
+            shown = pages.update(self.program.scheduler, where, update_id)
+        if not shown:
+            job = "/".join(where)
+            raise web.Problem(404, f"Update {update_id} of {job} is unknown, or no longer kept. See /scheduler/{job}")
+        self.send_page("update.html", cluster=self.program.flags.cluster_name, **shown)
 
     def get_agents(self, _parts):
         with self.program.scheduler.lock:

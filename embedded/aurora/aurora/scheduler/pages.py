@@ -3,52 +3,145 @@
 
 import collections
 import json
+from typing import Any
 
+from ..common.reasons import summarize_reason
 from ..common.states import ACTIVE, TERMINAL
-from . import maintenance
+from . import maintenance, quota
 from .configs import AS_AURORA
 from .tasks import MALFORMED, job_of, path_of
+from .updates import GOING
+
+Fields = dict[str, Any]
 
 COLUMNS = {"Pending": ("PENDING",), "Throttled": ("THROTTLED",), "Starting": ("ASSIGNED", "STARTING")}
 COLUMNS |= {"Running": ("RUNNING",), "Stopping": ("KILLING", "RESTARTING", "DRAINING")}
 COLUMNS |= {"Failed": ("FAILED", "LOST"), "Ended": ("FINISHED", "KILLED")}  # of the lists of roles and jobs
 
 
+def is_within(path: str, where: list[str]) -> bool:
+    return path.split("/")[: len(where)] == where
+
+
 def updates(scheduler, where):
-    """Those of what is at [role, environment, name] or a part of it, the latest first."""
-    found = scheduler.updates.find(dict(zip(("role", "environment", "name"), where, strict=False)))
-    return [{**update, "path": path_of(update["job"])} for update in found]
+    """Those of what is at [role, environment, name] or a part of it, the latest first. Only a job has its earlier ones."""
+    query = dict(zip(("role", "environment", "name"), where, strict=False))
+    return [describe_update(update) for update in scheduler.updates.find(query, earlier=len(where) == 3)]
+
+
+def describe_update(update: Fields) -> Fields:
+    messages = [event["message"] for event in update["events"] if event.get("message")]
+    back = any(event["status"] == "ROLLING_BACK" for event in update["events"])
+    shown = {"path": path_of(update["job"]), "back": back, "going": update["status"] in GOING}
+    return {**update, **shown, "message": messages[-1] if messages else ""}
+
+
+def list_crons(scheduler: Any, where: list[str]) -> list[Fields]:
+    crons = scheduler.crons
+    paths = sorted(path for path in crons.known if is_within(path, where))
+    return [{**crons.known[path], "path": path, "next": crons.due[path], "zone": crons.zone} for path in paths]
+
+
+def list_quotas(scheduler: Any, where: list[str]) -> dict[str, list[tuple[str, float, float, str]]]:
+    """Return role -> (title, use, limit, unit) of each resource, for the role at where or for all."""
+    found = {}
+    for role, limits in scheduler.quotas.known.items():
+        if is_within(role, where[:1]):
+            pairs = zip(quota.UNITS.items(), scheduler.quotas.count_use(role), strict=True)
+            found[role] = [(title, used, limits[name], unit) for (name, (title, unit)), used in pairs]
+    return found
 
 
 def jobs(scheduler, where):
     """Counts by state of each job, and of each role."""
     counts = {group: collections.defaultdict(collections.Counter) for group in ("jobs", "roles")}
+    crons = list_crons(scheduler, where)
+    counts["jobs"].update({cron["path"]: collections.Counter() for cron in crons})
     for task in scheduler.store.tasks.values():
         path = path_of(job_of(task))
-        if path.split("/")[: len(where)] == where:
+        if is_within(path, where):
             counts["jobs"][path][task["status"]] += 1
     for path, count in counts["jobs"].items():
         counts["roles"][path.partition("/")[0]].update(count, Jobs=1)
     for group in counts.values():
         for count in group.values():
             count.update({title: sum(count[state] for state in states) for title, states in COLUMNS.items()})
-    return {"columns": [*COLUMNS], "updates_of": updates(scheduler, where), **counts}
+    shown = {"updates_of": updates(scheduler, where), "crons": crons, "quotas": list_quotas(scheduler, where)}
+    return {"columns": [*COLUMNS], **shown, **counts}
+
+
+def list_tasks(scheduler: Any, where: list[str]) -> list[Fields]:
+    """Return the tasks of a job by instance, the latest first."""
+    tasks = [task for task in scheduler.store.tasks.values() if is_within(path_of(job_of(task)), where)]
+    return sorted(tasks, key=lambda task: (task["assignedTask"]["instanceId"], -task["taskEvents"][-1]["timestamp"]))
 
 
 def job(scheduler, where):
-    tasks = [task for task in scheduler.store.tasks.values() if path_of(job_of(task)).split("/") == where]
-    tasks.sort(key=lambda task: (task["assignedTask"]["instanceId"], -task["taskEvents"][-1]["timestamp"]))
+    tasks, crons, updates_of = list_tasks(scheduler, where), list_crons(scheduler, where), updates(scheduler, where)
     active, ended = ([task for task in tasks if task["status"] in states] for states in (ACTIVE, TERMINAL))
+    configs = {task["assignedTask"]["instanceId"]: task["assignedTask"]["task"] for task in reversed(active or ended)}
+    if crons and not active:
+        configs = dict.fromkeys(range(crons[0]["instanceCount"]), crons[0]["taskConfig"])
     groups = collections.defaultdict(list)
-    for assigned in (task["assignedTask"] for task in active or ended):
-        groups[json.dumps(facts(assigned["task"]))].append(assigned["instanceId"])
-    configurations = [(sorted({*instances}), json.loads(text)) for text, instances in groups.items()]
-    shown = {"active": active, "ended": ended, "configurations": configurations, "reasons": scheduler.reasons}
-    return {**shown, "updates_of": updates(scheduler, where)}
+    for instance, config in sorted(configs.items()):
+        groups[json.dumps(config)].append(instance)
+    reasons = {scheduler.reasons.get(task["assignedTask"]["taskId"]) for task in active}
+    return {
+        "healthy": sum(task["status"] == "RUNNING" for task in active),
+        "wanted": count_wanted(active, updates_of),
+        "failure": find_failure(ended),
+        "waiting": sorted(filter(None, reasons)),
+        "resources": collections.Counter(map(describe_resources, configs.values())).most_common(),
+        "configurations": [describe_config(json.loads(text), instances) for text, instances in groups.items()],
+        "active": active,
+        "ended": ended,
+        "reasons": scheduler.reasons,
+        "crons": crons,
+        "updates_of": updates_of,
+    }
 
 
-def facts(config):
-    """[name, text] of what a person set: the commands of the processes, and all else."""
+def count_wanted(active: list[Fields], updates_of: list[Fields]) -> int:
+    """Return how many instances a job has, with those that an update has yet to start."""
+    instances = {task["assignedTask"]["instanceId"] for task in active}
+    for update in (update for update in updates_of if update["going"]):
+        before = {instance for group, _config in update["before"] for instance in group}
+        instances |= before if update["back"] else {*update["instances"]} - {*update["remove"]}
+    return len(instances)
+
+
+def find_failure(ended: list[Fields]) -> Fields | None:
+    """Return the task that has failed last, and its reason. A service that ends by itself has failed too."""
+    failed = [task for task in ended if task["status"] in COLUMNS["Failed"] or has_quit(task)]
+    if not (task := max(failed, key=lambda task: task["taskEvents"][-1]["timestamp"], default=None)):
+        return None
+    reason = "The service ended by itself" if has_quit(task) else summarize_reason(task)
+    return {"task": task, "reason": reason or task["status"]}
+
+
+def has_quit(task: Fields) -> bool:
+    stopped = any(event["status"] in COLUMNS["Stopping"] for event in task["taskEvents"])
+    return task["status"] == "FINISHED" and task["assignedTask"]["task"]["isService"] and not stopped
+
+
+def update(scheduler: Any, where: list[str], update_id: str) -> Fields | None:
+    """Return what the page of an update shows, or None if the job does not have it."""
+    if not (found := next((one for one in updates(scheduler, where) if one["id"] == update_id), None)):
+        return None
+    configurations = [describe_config(config, instances, "Before: instances") for instances, config in found["before"]]
+    if new := [instance for instance in found["instances"] if instance not in found["remove"]]:
+        configurations.append(describe_config(found["config"], new, "After: instances"))
+    tasks = [task for task in list_tasks(scheduler, where) if task.get("update") == update_id]
+    return {"update": found, "tasks": tasks, "reasons": scheduler.reasons, "configurations": configurations}
+
+
+def describe_resources(config: Fields) -> str:
+    cpus, ram, disk = quota.measure_tasks(config)
+    return f"{cpus:.10g} CPU, {ram:.10g} MB of memory, {disk:.10g} MB of disk"
+
+
+def describe_config(config: Fields, instances: list[int], heading: str = "Instances") -> Fields:
+    """Return what a person set: [name, text] of the processes' commands and of the resources, and all else as JSON."""
     shown = {name: value for name, value in config.items() if name != AS_AURORA}
     data, commands = config["executorConfig"]["data"], []
     try:
@@ -56,7 +149,9 @@ def facts(config):
         commands = [[f"Process {process['name']}", process.pop("cmdline")] for process in data["task"]["processes"]]
     except MALFORMED:
         commands = [["Executor data", str(data)]]
-    return [*commands, ["Other settings", json.dumps(shown, indent=1)]]
+    title = f"{heading} {', '.join(map(str, instances[:20]))}{' …' if instances[20:] else ''}"
+    facts = [*commands, ["Resources", describe_resources(config)]]
+    return {"title": title, "facts": facts, "json": json.dumps(shown, indent=1)}
 
 
 def agents(scheduler):
