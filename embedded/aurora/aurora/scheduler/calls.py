@@ -221,7 +221,7 @@ def get_config_summary(scheduler: Scheduler, job: Fields) -> Answer:
 
 
 def get_quota(scheduler: Scheduler, ownerRole: str) -> Answer:
-    """Return the role's quota, which is told as 0 where it has none, and what it uses."""
+    """Return the quota and the use of a role. A missing quota is reported as 0."""
     amounts = {"quota": scheduler.quotas.known.get(ownerRole) or dict(zip(quota.UNITS, quota.NOTHING, strict=True))}
     for pool in quota.POOLS:
         amounts[f"{pool}Consumption"] = dict(zip(quota.UNITS, scheduler.quotas.count_use(ownerRole, pool), strict=True))

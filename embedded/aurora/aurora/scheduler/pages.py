@@ -43,7 +43,7 @@ def list_crons(scheduler: Any, where: list[str]) -> list[Fields]:
 
 
 def list_quotas(scheduler: Any, where: list[str]) -> dict[str, list[tuple[str, float, float, str]]]:
-    """Return role -> (title, use, limit, unit) of each resource, for the role at where or for all."""
+    """Return role -> (title, use, limit, unit) of each resource. An empty where means all roles."""
     found = {}
     for role, limits in scheduler.quotas.known.items():
         if is_within(role, where[:1]):
@@ -102,7 +102,7 @@ def job(scheduler, where):
 
 
 def count_wanted(active: list[Fields], updates_of: list[Fields]) -> int:
-    """Return how many instances a job has, with those that an update has yet to start."""
+    """Return how many instances a job has, including the instances that an update has yet to start."""
     instances = {task["assignedTask"]["instanceId"] for task in active}
     for update in (update for update in updates_of if update["going"]):
         before = {instance for group, _config in update["before"] for instance in group}

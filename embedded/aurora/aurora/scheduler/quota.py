@@ -131,7 +131,7 @@ class Quotas:
             self.check_growth(update["job"]["role"], NOTHING, update)
 
     def check_template(self, new: Fields, old: Fields | None) -> None:
-        """As upstream, this also checks a template for dedicated agents, and subtracts an old one that did not count."""
+        """As upstream, this also checks a template for dedicated agents, and subtracts an old template that did not count."""
         if is_production(new["taskConfig"]):
             freed = measure_tasks(old["taskConfig"], old["instanceCount"]) if old else NOTHING
             more = map(operator.sub, measure_tasks(new["taskConfig"], new["instanceCount"]), freed)

@@ -96,7 +96,7 @@ class Updates:
         return sorted(found, key=lambda update: -update["events"][0]["timestampMs"])
 
     def prune(self) -> None:
-        """Forget the ended updates of jobs without tasks, and those that are too old or too many."""
+        """Forget the ended updates of jobs without tasks, and the updates that are too old or too many."""
         jobs = {path_of(job_of(task)) for task in self.store.tasks.values()}
         for path, update in [*self.known.items()]:
             if path not in jobs and update["status"] in ENDS:
