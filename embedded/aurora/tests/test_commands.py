@@ -294,6 +294,16 @@ def test_diff_says_what_an_update_would_do(run):
     assert re.search(r'\n-\s+"cmdline": "sleep 60",\n\+\s+"cmdline": "sleep 61",\n', out)
 
 
+def test_diff_and_status_of_a_cron_job_that_has_not_run(run, tmp_path):
+    once, file = KEY.replace("hello", "once"), tmp_path / "jobs.aurora"
+    file.write_text(file.read_text().replace("max_task_failures=3", "cron_schedule='0 3 1 1 *'"))
+    ok(run("cron", "schedule", once, "jobs.aurora"))
+    assert ok(run("job", "diff", once, "jobs.aurora")) == "Scheduling this cron job will:\nnot change it\n"
+    assert "is a cron job with the schedule 0 3 1 1 *" in run("job", "status", once)[2]
+    file.write_text(file.read_text().replace("sleep 60", "sleep 61"))
+    assert re.search(r'\n\+\s+"cmdline": "sleep 61",\n', ok(run("job", "diff", once, "jobs.aurora")))
+
+
 def test_diff_of_a_job_whose_executor_is_another_one(run, world):
     ok(run("job", "create", KEY, "jobs.aurora"))
     for task in world.scheduler.tasks("PENDING"):
