@@ -9,7 +9,7 @@ ansible:
     CLUSTER: mol-default
 scenario:
   # Check mode first, on machines that have nothing yet.
-  test_sequence: [destroy, create, check, converge, idempotence, verify, destroy]
+  test_sequence: [destroy, create, prepare, check, converge, idempotence, verify, destroy]
 verifier:
   env:
     ANSIBLE_CONFIG: ${MOLECULE_PROJECT_DIRECTORY}/ansible.cfg

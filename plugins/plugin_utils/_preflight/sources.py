@@ -192,10 +192,21 @@ def source_problems(variables, defaults, prefix, shared=False):
         if shared and name not in variables:
             name = _mesos.source_variable(prefix, variables)
         source = variables.get(name, effective("package_source"))
-        yield from (hide_logins(problem, source) for problem in package_problems(name, source, effective, prefix))
+        problems = package_problems(name, source, effective, prefix, advise_build(name, variables))
+        yield from (hide_logins(problem, source) for problem in problems)
     elif method == "archive":
         url = effective("archive_url")
         yield from (hide_logins(problem, url) for problem in archive_problems(variables, effective, prefix))
+
+
+def advise_build(name: str, variables: dict) -> str:
+    """Return the commands that fill the directory of this source, or nothing if only the user can fill it."""
+    if name != "aurora_cluster_packages":
+        return ""
+    build = "`ansible-playbook aurora.cluster.packages`"
+    if variables.get("aurora_cluster_provider"):
+        return f"create the machines with `ansible-playbook aurora.cluster.provision`, and the packages with {build}"
+    return f"build the packages with {build}"
 
 
 def archive_problems(variables, effective, prefix):
@@ -220,7 +231,7 @@ def archive_problems(variables, effective, prefix):
             yield f"{name} is {problem}"
 
 
-def package_problems(name, source, effective, prefix):
+def package_problems(name, source, effective, prefix, advice=""):
     if not isinstance(source, dict) or not source:
         return
     if set(source) - SOURCE_KEYS:  # said with the types
@@ -234,7 +245,7 @@ def package_problems(name, source, effective, prefix):
     package, version = effective("package_name"), effective("package_version")
     version = version if isinstance(version, str) and version else "*"
     if "directory" in kinds:
-        yield from directory_problems(f"{name}.directory", source["directory"], package, version, prefix)
+        yield from directory_problems(f"{name}.directory", source["directory"], package, version, prefix, advice)
     elif "deb" in kinds:
         problems = list(file_problems(f"{name}.deb", source["deb"], f"{name}.checksum", source.get("checksum")))
         yield from problems or deb_problems(f"{name}.deb", source["deb"], package, version, prefix)
@@ -257,13 +268,13 @@ def visible(path):
     return repr(str(path)) if str(path) != str(path).strip() else path
 
 
-def directory_problems(variable, directory, package, version, prefix):
+def directory_problems(variable, directory, package, version, prefix, advice=""):
     path = os.path.expanduser(str(directory))
     if not os.path.isabs(path):
         yield f"{variable} ({visible(directory)}) must be an absolute path; you can start it with {{{{ inventory_dir }}}}"
         return
     if not os.path.isdir(path):
-        yield f"{variable} ({visible(path)}) is not a directory on the controller: create it, or specify the directory that contains the packages"
+        yield f"{variable} ({visible(path)}) is not a directory on the controller: {advice or 'create it'}, or specify the directory that contains the packages"
         return
     difference = incomplete(path)
     if difference:
@@ -285,7 +296,9 @@ def directory_problems(variable, directory, package, version, prefix):
             if found is None:  # it cannot be read here, so nothing can be said of what is missing
                 return
             held[found.name].append(found.version)
-    if package not in held:
+    if advice and not held:
+        yield f"{variable}: {path} contains no packages: {advice}"
+    elif package not in held:
         names = ", ".join(sorted(held)) if len(held) <= 10 else f"{len(held)} packages"
         there = f"{names} but not {package}" if held else "no packages"
         yield f"{variable}: {path} contains {there}: add the {package} package, or change {prefix}_package_name"

@@ -24,14 +24,13 @@
     __instances_local_answer: "{{ __instances_local_check.stdout | from_json }}"
 
 - name: Fail if the machines cannot run
-  ansible.builtin.assert:
-    that: __instances_local_answer.problems | length == 0
-    quiet: true
-    fail_msg: |-
+  ansible.builtin.fail:
+    msg: |-
       Machine set {{ instances_local_cluster }} cannot run on this computer. Nothing was changed.
       {% for problem in __instances_local_answer.problems %}
       - {{ problem }}
       {% endfor %}
+  when: __instances_local_answer.problems | length > 0
 
 - name: Report differences from the inventory
   ansible.builtin.debug:

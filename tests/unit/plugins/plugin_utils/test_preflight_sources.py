@@ -77,9 +77,9 @@ def test_a_directory_of_packages(tmp_path):
 
 def test_the_source_of_all_components(tmp_path):
     (line,) = problems_of(aurora_cluster_packages={"directory": str(tmp_path)})
-    assert line.startswith(
-        f"host a: aurora_cluster_packages.directory: {tmp_path} contains no packages: add the mesos package"
-    )
+    assert line.endswith("contains no packages: build the packages with `ansible-playbook aurora.cluster.packages`")
+    (line,) = problems_of(aurora_cluster_packages={"directory": "/no/such"}, aurora_cluster_provider="local")
+    assert "`ansible-playbook aurora.cluster.provision`, and the packages with `ansible-playbook aurora" in line
     make_deb(tmp_path / "mesos.deb", "mesos", "1.11.0-1")
     assert problems_of(aurora_cluster_packages={"directory": str(tmp_path)}) == []
     (line,) = problems_of(aurora_cluster_packages={}, mesos_master_package_source={"directory": "/no/such"})

@@ -1,0 +1,3 @@
+---
+- name: The packages, which a fresh clone lacks
+  ansible.builtin.import_playbook: aurora.cluster.packages
