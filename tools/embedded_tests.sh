@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The quick tests of the embedded packages, but of those that passed on this computer as they are: the same sources and tests, and the same
+# The quick tests of the embedded packages that `make test` leaves out, but of those that passed on this computer as they are: the same sources and tests, and the same
 # Debian packages. `pytest embedded/mesos/tests` runs them in any case.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -24,7 +24,7 @@ for tests in embedded/*/tests; do
     continue
   fi
   echo "== $tests"
-  pytest -m 'not slow' "$tests"
+  pytest -m 'system and not slow' "$tests"
   mkdir -p "$passed"
   touch "$passed/$state"
 done

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Print which parts `make test` leaves out on this computer, and why. In CI, that is an error.
+# Print which parts `make test-all` leaves out on this computer, and why. In CI, that is an error.
 # Debian has only one version of Python. The other versions are installed here if this computer has micromamba.
 set -euo pipefail
 cd "$(dirname "$0")/.."

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import functools
 import os
+import shutil
 import subprocess
 from pathlib import Path
 
@@ -15,23 +16,33 @@ import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
 DIRECTORIES = ("tests/system", "tests/layouts", "embedded/mesos/tests")
-# Fixtures that unpack Debian packages or start daemons.
-FIXTURES = {"installed"}
+# Fixtures of embedded/aurora/tests that unpack Debian packages, or run tasks as other users.
+FIXTURES = {"installed", "execute", "run_task", "shelf", "declared"}
+
+resolve = functools.cache(Path.resolve)
 
 
 @functools.cache
-def is_prepared() -> bool:
-    if os.geteuid() != 0 or not (ROOT / ".cache/promtool").exists():
+def can_mount() -> bool:
+    if os.geteuid() != 0 or not shutil.which("unshare"):
         return False
     return subprocess.run(["unshare", "--mount", "true"], capture_output=True, check=False).returncode == 0
 
 
+def is_prepared() -> bool:
+    return can_mount() and (ROOT / ".cache/promtool").exists()
+
+
+def is_below(item: pytest.Item, directory: str) -> bool:
+    return resolve(item.path).is_relative_to(ROOT / directory)
+
+
 @pytest.hookimpl(tryfirst=True)  # before -m selects
 def pytest_collection_modifyitems(config, items):
-    demanded = "system" in config.option.markexpr
+    demanded = config.option.markexpr.startswith("system")
     for item in items:
-        in_directory = any(item.path.resolve().is_relative_to(ROOT / directory) for directory in DIRECTORIES)
-        if in_directory or FIXTURES.intersection(item.fixturenames):
+        in_directory = any(is_below(item, directory) for directory in DIRECTORIES)
+        if in_directory or (is_below(item, "embedded") and FIXTURES.intersection(item.fixturenames)):
             item.add_marker("system")
         if item.get_closest_marker("system") and not demanded and not is_prepared():
             item.add_marker(pytest.mark.skip(reason="needs root with all rights, and `make test-tools`"))

@@ -2,6 +2,7 @@
 """The packages under test, and a real ZooKeeper and Mesos on loopback to run them on."""
 
 import contextlib
+import ctypes
 import http.client
 import json
 import os
@@ -26,6 +27,9 @@ DOWNLOADS = os.environ.get("AURORA_CLUSTER_DOWNLOADS", "/var/cache/aurora-cluste
 sys.path.insert(0, str(SOURCE))
 # mesos-log wants an address of its own, and the computer's name need not resolve to one.
 os.environ["LIBPROCESS_IP"] = "127.0.0.1"
+# The programs run on Debian's Python. Others, such as conda-forge's, lack this function.
+if not hasattr(os, "memfd_create"):
+    os.memfd_create = lambda name: ctypes.CDLL(None).memfd_create(name.encode(), 1)  # MFD_CLOEXEC
 
 MANDATORY = {
     "cluster_name": "example",
@@ -72,9 +76,8 @@ def installed(tmp_path_factory):
 
 
 @pytest.fixture(scope="session")
-def config(installed):
-    """The module that reads job files, with pystachio from the client's package."""
-    sys.path.append(str(installed / "usr/share/aurora/bin/kaurora.pex"))
+def config():
+    """The module that reads job files."""
     from aurora.client.job_files import config
 
     return config
@@ -82,8 +85,7 @@ def config(installed):
 
 @pytest.fixture(scope="session")
 def aurora():
-    """The modules that need kazoo, which is Debian's and not in the environment the tests run in."""
-    sys.path.append("/usr/lib/python3/dist-packages")
+    """The modules that need kazoo."""
     from aurora.client import client
     from aurora.client.commands import admin
     from aurora.client.commands import main as commands
@@ -91,7 +93,6 @@ def aurora():
     from aurora.scheduler import api, scheduler, store
     from kazoo.security import make_acl
 
-    sys.path.remove("/usr/lib/python3/dist-packages")
     modules = {"admin": admin, "api": api, "client": client, "commands": commands, "scheduler": scheduler}
     return SimpleNamespace(**modules, store=store, zookeeper=zookeeper, acl=make_acl)
 

@@ -15,6 +15,8 @@ from aurora.common.mesos import basic
 from test_client_calls import OK, Double, ended
 from test_security import certificates
 
+pytestmark = pytest.mark.system
+
 ANN = {"login": "ann", "password": 'a "b" #ü'}
 
 

@@ -267,6 +267,7 @@ def store_of(registry, directory, stopped=lambda: None, limit=2**30):
     return store.Store(settings.Images(True, registry, str(directory), limit), directory, stopped)
 
 
+@pytest.mark.system
 def test_tasks_that_ask_at_once_unpack_once(registry, tmp_path, capsys):
     with ThreadPoolExecutor(3) as tasks:
         found = {*tasks.map(lambda _: store_of(registry, tmp_path / "images").bring("shop/web:7").files, range(3))}
@@ -277,6 +278,7 @@ def test_tasks_that_ask_at_once_unpack_once(registry, tmp_path, capsys):
     assert (tmp_path / "images").stat().st_mode & 0o777 == 0o700
 
 
+@pytest.mark.system
 def test_a_task_that_was_about_to_unpack_takes_the_image_that_another_has_unpacked(registry, tmp_path, monkeypatch):
     late, first = store_of(registry, tmp_path / "images"), store_of(registry, tmp_path / "images")
     lock, brought = late.lock, []
@@ -292,6 +294,7 @@ def test_a_task_that_was_about_to_unpack_takes_the_image_that_another_has_unpack
 
 
 @pytest.mark.parametrize("kind", ["gzip", "zstd"])
+@pytest.mark.system
 def test_layers_may_be_packed_either_way(registry, tmp_path, kind):
     manifest = ["skopeo", "inspect", "--raw", "--tls-verify=false", f"docker://{registry[7:]}/{kind}:1"]
     served = json.loads(subprocess.run(manifest, capture_output=True, check=True).stdout)
@@ -308,12 +311,14 @@ def test_layers_may_be_packed_either_way(registry, tmp_path, kind):
         ("127.0.0.1:1/a:1", "the registry is not responding."),
     ],
 )
+@pytest.mark.system
 def test_image_that_cannot_be_had(registry, tmp_path, name, reason):
     with pytest.raises(job.JobError) as refused:
         store_of(registry, tmp_path).bring(name)
     assert str(refused.value) == f"Task initialization failed: cannot use image {name}: {reason}"
 
 
+@pytest.mark.system
 def test_registry_that_does_not_answer(tmp_path, monkeypatch):
     monkeypatch.setattr(store, "ANSWER", 0.5)
     with socket.create_server(("127.0.0.1", 0)) as deaf:
@@ -324,6 +329,7 @@ def test_registry_that_does_not_answer(tmp_path, monkeypatch):
             store_of(address, tmp_path, stopped=lambda: True).bring("a:1")
 
 
+@pytest.mark.system
 def test_unused_images_go_when_there_are_too_many(tmp_path):
     shelf, directory = tmp_path / "shelf", tmp_path / "images"
     for name in ("one", "two", "three"):
@@ -341,6 +347,7 @@ def test_unused_images_go_when_there_are_too_many(tmp_path):
     assert names() == {"two", "three"}  # both are in use, by this program
 
 
+@pytest.mark.system
 def test_full_disk_makes_room_before_it_fails(tmp_path):
     shelf, directory = tmp_path / "shelf", tmp_path / "images"
     for name, size in (("one", 3), ("two", 3), ("big", 20)):

@@ -134,6 +134,7 @@ def test_status_that_nobody_reads_is_no_error(installed, tmp_path):
 # --- packages and clients --------------------------------------------------------------------------------------------
 
 
+@pytest.mark.system
 def test_second_build_does_nothing(tmp_path):
     command = ["/usr/bin/python3", str(SOURCE / "build.py"), str(tmp_path)]
     first = subprocess.run(command, capture_output=True, text=True, check=True).stdout

@@ -85,6 +85,7 @@ def test_roles_take_each_former_value():
 
 
 @pytest.mark.ansible
+@pytest.mark.system
 def test_entry_points(tmp_path):
     said = play("entry_points.yml", zookeeper_config_directory=str(tmp_path))
     assert "the entry point probe has been renamed to look" in said

@@ -49,6 +49,7 @@ def test_tasks_for_the_controller_say_how_it_is_reached():
 
 @pytest.mark.ansible
 @pytest.mark.parametrize("playbook", ["status", "build"])
+@pytest.mark.system
 def test_a_listed_localhost_is_not_reached_by_ssh(tmp_path, playbook):
     """Here ssh reaches nobody."""
     (tmp_path / "ssh").write_text("#!/bin/sh\nexit 255\n", encoding="utf-8")

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Debian 12's ansible-core 2.14 gets the message that it is too old, and does not crash first. tools/setup.sh installs it."""
+"""Debian 12's ansible-core 2.14 gets the message that it is too old, and does not crash first."""
 
 from __future__ import annotations
 
@@ -22,6 +22,13 @@ aurora_cluster:
       hosts:
         one: {ansible_host: 127.0.0.1, ansible_connection: local, ansible_python_interpreter: /no/python}
 """
+
+
+@pytest.fixture(autouse=True, scope="module")
+def install_old_ansible():
+    if not (OLD / "bin").is_dir():
+        pip = [sys.executable, "-m", "pip", "install", "--quiet", "--no-compile", "--no-deps"]
+        subprocess.run([*pip, "--target", OLD, "ansible-core==2.14.18"], check=True)
 
 
 @pytest.mark.ansible

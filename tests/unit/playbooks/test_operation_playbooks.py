@@ -13,6 +13,7 @@ import pytest
 import yaml
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
+from needs import can_mount
 from run_ansible import run_ansible
 
 ROOT = Path(__file__).parents[3]
@@ -33,7 +34,7 @@ def play(
         ["ansible-playbook", "-i", "inventory.yml", ROOT / "playbooks" / f"{playbook}.yml", *arguments],
         cwd=directory,
         env={**os.environ, "ANSIBLE_NOCOLOR": "1", "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg")},
-        own_run=True,
+        own_run=can_mount(),
     )
 
 
@@ -65,22 +66,29 @@ def play(
             ["restart", "-e", "restart_components=mesos_master,mesos"],
             "restart_components has invalid entries (mesos). Set it to",
         ),
-        (
+        pytest.param(
             ["backup_schedule", "-e", "backup_schedule=nightly"],
             'backup_schedule (nightly) is invalid. Set it to "never" or to a systemd.time(7) calendar expression',
+            marks=pytest.mark.system,
         ),
-        (
+        pytest.param(
             ["backup_schedule"],
             'backup_schedule is not set. Set it to "never" or to a systemd.time(7) calendar expression',
+            marks=pytest.mark.system,
         ),
-        (["backup_schedule", "-e", "backup_schedule=2026-12-20"], "backup_schedule (2026-12-20) is in the past"),
+        pytest.param(
+            ["backup_schedule", "-e", "backup_schedule=2026-12-20"],
+            "backup_schedule (2026-12-20) is in the past",
+            marks=pytest.mark.system,
+        ),
         (
             ["restore", "-e", '{"restore_from": "backups/x "}'],
             'restore_from ("backups/x ") is not a readable backup',
         ),
-        (
+        pytest.param(
             ["backup_schedule", "-e", "backup_schedule=daily", "-e", "backup_keep=0"],
             "Invalid backup_keep (0). Set it to",
+            marks=pytest.mark.system,
         ),
         (
             ["reset", *CONFIRMED, "-e", "reset_dta=true"],
@@ -95,7 +103,11 @@ def play(
             ["drill", "-e", '{"drill_failures": "Agent, disk,agent,"}'],
             "injects failures into the cluster: agent, disk. ",
         ),
-        (["backup", *AWAY], "No backup was made because all machines are unreachable (here)."),
+        pytest.param(
+            ["backup", *AWAY],
+            "No backup was made because all machines are unreachable (here).",
+            marks=pytest.mark.system,
+        ),
         (["reset", "--limit", "here", *CONFIRMED], "Run the playbook without --limit."),
     ],
     ids=lambda value: " ".join(value) if isinstance(value, list) else "",
@@ -137,6 +149,7 @@ def test_a_new_member_is_made_known_whichever_component_a_tag_names():
 
 
 @pytest.mark.ansible
+@pytest.mark.system
 def test_nothing_is_planned_without_a_machine(tmp_path):
     """Machines look by themselves; one that cannot must end the run for all."""
     there = "{ansible_connection: local, ansible_python_interpreter: /no/python}"
@@ -148,6 +161,7 @@ def test_nothing_is_planned_without_a_machine(tmp_path):
 
 
 @pytest.mark.ansible
+@pytest.mark.system
 def test_components_of_a_fact_may_be_on_other_machines(tmp_path):
     """Such a fact does not exist when Ansible chooses the play's machines (secure.yml)."""
     set_fact = {"hosts": "all", "gather_facts": False, "tasks": [{"ansible.builtin.set_fact": {"found": ["devtools"]}}]}
@@ -163,6 +177,7 @@ def test_components_of_a_fact_may_be_on_other_machines(tmp_path):
 
 
 @pytest.mark.ansible
+@pytest.mark.system
 def test_a_machine_whose_python_ansible_finds_is_looked_at(tmp_path, monkeypatch):
     """Ansible then puts a fact of its own beside those of the module."""
     # Without pyenv's links, which are there for Pythons that are not in use.
@@ -183,7 +198,7 @@ def test_nothing_is_done_to_nobody(tmp_path, name):
         ["ansible-playbook", "-i", "localhost,", ROOT / f"playbooks/{name}.yml"],
         cwd=tmp_path,
         env={**os.environ, "ANSIBLE_NOCOLOR": "1", "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg")},
-        own_run=True,
+        own_run=can_mount(),
     )
     said = " ".join(result.stdout.split())
     assert (result.returncode, "The aurora_cluster group has no hosts." in said) == (2, True), said
@@ -225,6 +240,7 @@ def test_a_restore_of_nothing_is_none(tmp_path):
 
 
 @pytest.mark.ansible
+@pytest.mark.system
 def test_a_relative_path_is_one_of_the_directory_that_the_command_is_given_in(tmp_path):
     """Ansible's modules take it for one of the playbook's directory."""
     result = play(tmp_path, "status", "-e", "status_page=page.html")
@@ -242,6 +258,7 @@ def systemd(tmp_path_factory, monkeypatch):
 
 
 @pytest.mark.ansible
+@pytest.mark.system
 def test_without_systemd_a_timer_is_refused_with_the_command_for_another_one(tmp_path, systemd):
     systemd.write_text("#!/bin/sh\necho offline\nexit 1\n")
     result = play(tmp_path, "backup_schedule", "-e", "backup_schedule=daily", "-e", "ansible_become=false", "--check")
@@ -256,6 +273,7 @@ def test_without_systemd_a_timer_is_refused_with_the_command_for_another_one(tmp
 
 
 @pytest.mark.ansible
+@pytest.mark.system
 def test_a_timer_backs_up_the_same_set_with_the_same_vault(tmp_path, monkeypatch, systemd):
     """In check mode, which failed where no timer was yet."""
     monkeypatch.setenv("CLUSTER", "blue%h")
@@ -271,6 +289,7 @@ def test_a_timer_backs_up_the_same_set_with_the_same_vault(tmp_path, monkeypatch
 
 
 @pytest.mark.ansible
+@pytest.mark.system  # with its own /run, so that it cannot reach a timer of this computer
 def test_a_timer_that_is_not_there_is_removed_already(tmp_path):
     """Without systemd too, which this computer may not have."""
     result = play(tmp_path, "backup_schedule", "-e", "backup_schedule=never", "-e", "ansible_become=false")

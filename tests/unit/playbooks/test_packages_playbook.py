@@ -58,7 +58,7 @@ def play(tmp_path):
     return run
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="the build machine needs root")
+@pytest.mark.system  # the build machine needs root
 def test_the_first_machine_of_devtools_builds_once(play, tmp_path):
     packages, downloads = tmp_path / "packages", Path("/var/cache/aurora-cluster/downloads")
     downloads.mkdir(parents=True, exist_ok=True)

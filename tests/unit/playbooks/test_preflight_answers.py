@@ -14,6 +14,7 @@ from preflight import COMPONENTS, problems_in
 pytestmark = pytest.mark.ansible
 
 
+@pytest.mark.system
 def test_machines_that_do_not_answer_are_all_named(preflight):
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))  # bound, and nobody listens: ssh is refused at once
@@ -58,6 +59,7 @@ def test_a_machine_without_an_address_may_be_left_out_with_a_warning(preflight):
 LOCAL = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
 
 
+@pytest.mark.system
 def test_one_silent_machine_stops_the_run_for_all(preflight, tmp_path):
     playbook = tmp_path / "playbook.yml"
     playbook.write_text(
@@ -87,6 +89,7 @@ def test_one_silent_machine_stops_the_run_for_all(preflight, tmp_path):
     assert not (tmp_path / "change").exists()
 
 
+@pytest.mark.system
 def test_a_taken_port_is_named_with_its_holder(preflight):
     with socket.socket() as server:
         server.bind(("127.0.0.1", 0))
@@ -133,6 +136,7 @@ def test_a_machine_where_tasks_cannot_become_root_is_named(preflight, tmp_path, 
     assert said in line
 
 
+@pytest.mark.system
 def test_the_interpreter_that_the_inventory_names_is_the_one_that_counts(preflight):
     def change(groups):
         for group in groups.values():
@@ -160,6 +164,7 @@ def test_no_python_in_the_path_is_fine_where_the_inventory_names_one(preflight, 
     assert [line for line in (problems_in(result) if result.returncode else []) if "Python" in line] == []
 
 
+@pytest.mark.system
 def test_a_directory_without_room_is_named(preflight, tmp_path):
     def change(groups):
         for group in groups.values():
@@ -172,6 +177,7 @@ def test_a_directory_without_room_is_named(preflight, tmp_path):
     )
 
 
+@pytest.mark.system
 def test_an_address_that_the_machine_has_not_is_named(preflight):
     def change(groups):
         for group in groups.values():

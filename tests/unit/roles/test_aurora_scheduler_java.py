@@ -94,6 +94,7 @@ def test_a_port_counts_only_while_it_listens():
 
 
 @pytest.mark.ansible
+@pytest.mark.system
 def test_the_role_checks_a_new_archive_before_it_is_in_use(tmp_path):
     script = tmp_path / f"aurora-{'a' * 12}/bin/aurora-scheduler"
     script.parent.mkdir(parents=True)

@@ -139,6 +139,7 @@ ISOLATED = {
 }
 
 
+@pytest.mark.system
 def test_machines_in_an_isolated_network_come_go_and_are_told_of_meanwhile(play, double, sample, tmp_path):
     double.cloud.seconds["deployVirtualMachine"] = 2
     present, absent = tmp_path / "present.yml", tmp_path / "absent.yml"
@@ -173,6 +174,7 @@ def test_machines_in_an_isolated_network_come_go_and_are_told_of_meanwhile(play,
     assert {kind: double.cloud.rows[kind] for kind in kinds} == {kind: [] for kind in kinds}
 
 
+@pytest.mark.system
 def test_a_new_machine_has_no_old_host_key_at_any_address(play, sample, tmp_path):
     file = sample / "cloudstack.yml"
     file.write_text(f"{file.read_text()}ansible_host: ['network:storage', default]\n")
@@ -262,6 +264,7 @@ def test_a_machine_needs_the_memory_of_all_its_groups(play, double):
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-16"])
+@pytest.mark.system
 def test_a_public_key_that_a_terminal_wrapped_is_refused_and_a_whole_one_read_as_it_was_saved(
     play, double, tmp_path, encoding
 ):

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from run_ansible import run_ansible
 
-pytestmark = pytest.mark.ansible
+pytestmark = [pytest.mark.ansible, pytest.mark.system]
 
 ROOT = Path(__file__).parents[3]
 ADDRESS = "zk://aurora:hush@zk1:2181/mesos"

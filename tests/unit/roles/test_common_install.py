@@ -41,6 +41,7 @@ def test_the_remedy_is_for_the_cause(tmp_path, source, cause, remedy):
     assert ("package_source to a source" in last) == ("package_source to a source" in remedy)
 
 
+@pytest.mark.system
 def test_a_package_of_another_name_waits_for_the_member_s_turn(tmp_path):
     """All machines lost the programs that their daemons ran with, in the step that is to fetch."""
     apt = f'echo "$@" >>{tmp_path}/asked; echo "Need to get 3 MB of archives."'

@@ -113,6 +113,7 @@ def test_another_cluster_is_made_beside_the_samples(play, double):
 
 
 @pytest.mark.ansible
+@pytest.mark.system
 def test_the_samples_machines_come_are_told_of_and_go(play, double, tmp_path):
     double.cloud.seconds["create-instance"] = 2
     double.add_instance("web")
@@ -137,6 +138,7 @@ def test_the_samples_machines_come_are_told_of_and_go(play, double, tmp_path):
 
 
 @pytest.mark.ansible
+@pytest.mark.system
 def test_a_new_machine_has_no_old_host_key_at_any_address(play, tmp_path):
     file = tmp_path / "inventory/exoscale.yml"
     file.write_text(f"{file.read_text()}ansible_host: [private]\n")
@@ -149,6 +151,7 @@ def test_a_new_machine_has_no_old_host_key_at_any_address(play, tmp_path):
 
 
 @pytest.mark.ansible
+@pytest.mark.system
 def test_a_machine_that_fails_leaves_no_other_with_an_old_host_key(play, double, tmp_path):
     known = tmp_path / ".ssh/aurora-cluster-aurora.known_hosts"
     known.write_text("".join(f"194.182.160.{number} {PUBLIC_KEY.rpartition(' ')[0]}\n" for number in range(2, 5)))

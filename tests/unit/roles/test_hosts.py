@@ -5,7 +5,6 @@ from __future__ import annotations
 
 import os
 import re
-import subprocess
 import sys
 from pathlib import Path
 
@@ -15,10 +14,7 @@ from run_ansible import run_ansible
 
 ROOT = Path(__file__).parents[3]
 BEFORE = b"127.0.0.1 localhost\n# caf\xe9\n"
-needs_namespaces = pytest.mark.skipif(
-    subprocess.run(["unshare", "-m", "true"], check=False, capture_output=True).returncode != 0,
-    reason="this user may not make a mount namespace",
-)
+needs_namespaces = pytest.mark.system
 pytestmark = [needs_namespaces, pytest.mark.ansible]
 ZK1 = {"ansible_connection": "local", "ansible_host": "198.51.100.1", "cluster_address": "10.0.0.1"}
 ZK2 = {"ansible_host": "198.51.100.2", "cluster_address": "10.0.0.2"}

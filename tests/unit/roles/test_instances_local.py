@@ -115,6 +115,7 @@ def test_existing_machines(tmp_path):
     )
 
 
+@pytest.mark.system
 def test_a_user_without_rights_is_told_before_anything_else():
     drop = ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"] if os.geteuid() == 0 else []
     nobody = subprocess.run(
@@ -155,6 +156,7 @@ def test_machines_get_debians_archive_on_any_system_with_apt(tmp_path, monkeypat
     assert {line.split()[0] for line in check_host.find_archives("http://named.example")} == {"http://named.example"}
 
 
+@pytest.mark.system
 def test_apt_brings_a_default_mirror(monkeypatch):
     monkeypatch.setattr(check_host, "lines_of", lambda *ask: [] if "Origin: Debian" in ask else ["ubuntu"])
     assert [line.split()[1] for line in check_host.find_archives("")] == ["stable", "stable-updates", "stable-security"]
@@ -180,6 +182,7 @@ def prepare(directory, *options):
     ).stdout.splitlines()
 
 
+@pytest.mark.system
 def test_prepare_makes_what_is_missing_and_no_more(tmp_path):
     wanted = [
         *[f"{what} of {name}" for name in ("one", "two") for what in ("directory", "image", "host key")],
@@ -200,6 +203,7 @@ def test_prepare_makes_what_is_missing_and_no_more(tmp_path):
     assert (tmp_path / "known_hosts").read_text().splitlines()[1] == before.splitlines()[1]
 
 
+@pytest.mark.system
 def test_ssh_reads_its_configuration_as_meant(tmp_path):
     prepare(tmp_path)
     shown = subprocess.run(
@@ -214,6 +218,7 @@ def test_ssh_reads_its_configuration_as_meant(tmp_path):
     } <= set(shown)
 
 
+@pytest.mark.system
 def test_a_machine_that_stays_away_is_shown_with_its_console(tmp_path):
     prepare(tmp_path)
     (tmp_path / "machines/one/output.log").write_text("Failed to mount the disk.\n")
@@ -269,6 +274,7 @@ def test_the_remedy_follows_the_reason():
 
 
 @pytest.mark.parametrize("content", ["machines", "named-by-address"])
+@pytest.mark.system
 def test_the_package_cache_ends_with_the_last_set(tmp_path, content):
     sets, lock = tmp_path / "sets", tmp_path / "lock"
     cache, other = sets / ".package-cache", sets / "other"

@@ -58,6 +58,7 @@ def test_a_log_that_would_have_been_copied_is_not_missed(tmp_path, turn, refused
     assert "Restore the logs" not in found
 
 
+@pytest.mark.system
 def test_a_scheduler_that_replaces_another_begins_with_an_empty_log(tmp_path):
     """What an earlier one of its kind held is put aside."""
     (tmp_path / "db").mkdir()

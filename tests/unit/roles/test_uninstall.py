@@ -18,6 +18,7 @@ ROOT = Path(__file__).parents[3]
 
 
 @pytest.mark.parametrize("deployed", [True, False])
+@pytest.mark.system
 def test_nginx_is_unmasked_where_the_role_has_masked_it(tmp_path, deployed):
     systemctl = tmp_path / "systemctl"
     systemctl.write_text('#!/bin/sh\n[ "$1" != is-enabled ] || echo masked\n')

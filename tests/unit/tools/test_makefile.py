@@ -19,7 +19,7 @@ PLAYING = [recipe.partition(":")[0] for recipe in RECIPES if re.search(r"^\t@?\$
 def make(directory: Path, target: str, play: str, **environment: str) -> str:
     """Run a target in a directory with another program in place of ansible-playbook, and nothing that it needs."""
     clean = {name: value for name, value in os.environ.items() if name not in ("ANSIBLE_CONFIG", "MAKEFLAGS")}
-    without = [f"--assume-old={name}" for name in ("tools", "test-tools", "packages")]
+    without = [f"--assume-old={name}" for name in ("tools", "test-tools", "left-out", "packages")]
     command = ["make", "--silent", f"--file={ROOT / 'Makefile'}", *without, target, f"PLAY={play}", "USER_ID=0"]
     done = subprocess.run(
         command, cwd=directory, env={**clean, **environment}, check=True, capture_output=True, text=True
@@ -51,16 +51,16 @@ def test_it_is_read_where_everybody_can_write(tmp_path):
     assert "= 17" in make(tmp_path, "plan", "ansible-config dump --only-changed; exit;")
 
 
-@pytest.mark.parametrize("target", ["up", "plan", "status", "ssh", "down", "test", "molecule", "long-fresh"])
+@pytest.mark.parametrize("target", ["up", "plan", "status", "ssh", "down", "test-all", "molecule", "long-fresh"])
 def test_a_user_is_sent_to_sudo_before_anything_runs(tmp_path, target):
     command = ["make", f"--file={ROOT / 'Makefile'}", target, "AURORA=0.25.0", "USER_ID=1000"]
     environment = {"PATH": os.environ["PATH"], "CLUSTER": "blue"}
     done = subprocess.run(command, cwd=tmp_path, env=environment, check=False, capture_output=True, text=True)
-    assert f"Run: sudo make {target} AURORA=0.25.0 CLUSTER=blue." in done.stderr
+    assert f"Run: sudo make {target} AURORA=0.25.0 CLUSTER=blue. Without root, these work: make test," in done.stderr
     assert (done.returncode, done.stdout, list(tmp_path.iterdir())) == (2, "", [])
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root can give files to another user")
+@pytest.mark.system  # only root can give files to another user
 @pytest.mark.parametrize(("end", "status"), [("true", 0), ("false", 2), ("kill -INT 0", -2)])
 def test_the_checkout_stays_the_users(tmp_path, end, status):
     checkout = tmp_path / "checkout"
@@ -94,6 +94,7 @@ def run_tool(directory: Path, command: list[str], programs: dict[str, str], **en
 
 APT = {
     "id": "echo 0",
+    "unshare": "true",
     "dpkg-query": "echo 'installed other python3-apt (= 1), binutils '; echo 'config-files g++ '",
     "apt-get": """case "$*" in *--simulate*mmdebstrap* | *--simulate*g++* | *--simulate*binutils*) false ;;
         *--simulate*) ;; *) echo "$1" >>asked ;; esac""",
@@ -105,7 +106,8 @@ APT = {
     [
         ({}, "needs a system with apt"),
         ({**APT, "uname": "echo Linux aarch64"}, "machines need Linux on amd64"),
-        (APT, "apt cannot install g++ mmdebstrap from"),
+        ({**APT, "unshare": "echo not permitted; false"}, "needs CAP_SYS_ADMIN (not permitted)"),
+        pytest.param(APT, "apt cannot install g++ mmdebstrap from", marks=pytest.mark.system),  # with root's rights
     ],
 )
 def test_up_names_the_container_before_it_installs(tmp_path, programs, reason):
@@ -113,7 +115,28 @@ def test_up_names_the_container_before_it_installs(tmp_path, programs, reason):
     assert (done.returncode, done.stdout) == (1, "")
     assert reason in done.stderr
     assert "tools/container.sh up" in done.stderr
+    assert "These work here: make test" in done.stderr
     assert not (tmp_path / "asked").exists() or (tmp_path / "asked").read_text() == "update\n"
+
+
+@pytest.mark.system
+@pytest.mark.parametrize("right", ["sys_admin", "net_admin"])
+def test_up_names_a_missing_right_before_it_installs_or_builds(tmp_path, right):
+    shutil.copytree(ROOT / "tools", tmp_path / "tools")
+    for name in ("Makefile", "roles"):
+        (tmp_path / name).symlink_to(ROOT / name)
+    command = ["setpriv", f"--bounding-set=-{right}", f"--inh-caps=-{right}", "make", "up"]
+    done = subprocess.run(
+        command, cwd=tmp_path, env={"PATH": os.environ["PATH"]}, check=False, capture_output=True, text=True
+    )
+    assert (done.returncode, done.stdout, (tmp_path / ".cache").exists()) == (2, "", False)
+    assert f"needs CAP_{right.upper()}" in done.stderr
+
+
+def test_a_user_without_git_is_told_what_to_install(tmp_path):
+    done = run_tool(tmp_path, ["tools/setup.sh", "pytest"], {"id": "echo 1000"})
+    assert done.returncode == 1
+    assert re.search(r"lacks .*git\. On Debian, run: sudo apt-get install .*git\.", done.stderr)
 
 
 def test_setup_waits_for_the_lock_and_passes_a_broken_source(tmp_path):
@@ -132,7 +155,7 @@ def test_ansible_starts_with_a_locale_that_is_missing(tmp_path, variable):
     assert "ansible [core" in make(tmp_path, "plan", "ansible --version; exit;", **{variable: "xx_YY.UTF-8"})
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root can give files to another user")
+@pytest.mark.system  # only root can give files to another user
 def test_sudo_works_in_a_path_with_a_space(tmp_path):
     checkout = tmp_path / "My Projects"
     checkout.mkdir()
@@ -159,12 +182,12 @@ def test_only_a_complete_run_counts_for_a_release(tmp_path, left_out):
     for directory in ("tools", ".cache/venv/bin"):
         (tmp_path / directory).mkdir(parents=True)
     programs = {
-        "tools/stages.sh": "true",
+        "tools/make": "true",
         "tools/left_out.sh": f"printf '{left_out}'",
         ".cache/venv/bin/git": '[ "$1" = status ] || echo tree',
     }
     for name, script in programs.items():
         (tmp_path / name).write_text(f"#!/bin/sh\n{script}\n")
         (tmp_path / name).chmod(0o755)
-    make(tmp_path, "test", "false")
+    make(tmp_path, "test-all", "false", MAKE="tools/make")
     assert (tmp_path / ".cache/tested").exists() == (not left_out)

@@ -12,7 +12,7 @@ from doubles import cloudstack, exoscale
 from installed import installed
 from preflight import kept_release
 
-pytestmark = pytest.mark.ansible
+pytestmark = [pytest.mark.ansible, pytest.mark.system]
 
 ROOT = Path(__file__).parents[3]
 

@@ -149,6 +149,7 @@ def test_14_what_there_is_to_know_is_there(double, read):
     assert (card["id"], card["secondary_ips"]) == (row["nic"][0]["id"], ["10.200.0.99"])
 
 
+@pytest.mark.system
 def test_15_the_options_about_certificates_reach_the_connection(double, read, tmp_path, recwarn):
     command = "openssl req -x509 -newkey rsa:2048 -nodes -days 1 -subj /CN=x -addext subjectAltName=IP:127.0.0.1"
     pair = ["-keyout", str(tmp_path / "key.pem"), "-out", str(tmp_path / "cert.pem")]

@@ -11,6 +11,8 @@ from ansible_collections.aurora.cluster.plugins.module_utils._apt import calls, 
 from ansible_collections.aurora.cluster.plugins.module_utils._apt.calls import Apt, Failed
 from doubles.apt_root import AptRoot, run_command
 
+pytestmark = pytest.mark.system
+
 
 @pytest.fixture
 def machine(tmp_path, monkeypatch):

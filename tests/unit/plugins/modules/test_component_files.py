@@ -164,7 +164,7 @@ def unit(tmp_path, monkeypatch):
     link.unlink(missing_ok=True)
 
 
-needs_root = pytest.mark.skipif(os.geteuid() != 0, reason="masks a unit of this computer")
+needs_root = pytest.mark.system  # masks a unit of this computer
 
 
 @needs_root

@@ -72,6 +72,7 @@ def apt(directory, *arguments):
     return state
 
 
+@pytest.mark.system
 def test_apt_takes_a_package_by_the_index(repository):
     file = build(repository, "demo", "1:1.0+x")
     (repository / "README").write_text("no package")
@@ -92,6 +93,7 @@ def own_lists(tmp_path, monkeypatch):
 
 
 @pytest.mark.slow
+@pytest.mark.system
 def test_another_apt_that_reads_its_lists_is_waited_for(repository, own_lists):
     """apt-daily.service does so twice a day, and apt-get update gives up at once."""
     build(repository, "demo")
@@ -105,6 +107,7 @@ def test_another_apt_that_reads_its_lists_is_waited_for(repository, own_lists):
     assert answer["changed"] is True
 
 
+@pytest.mark.system
 def test_what_else_apt_says_is_told_at_once(repository, own_lists):
     (own_lists.parent / "apt.conf").write_text("no settings")
     answer = run(repository, source=str(own_lists.parent / "one.list"))
@@ -112,6 +115,7 @@ def test_what_else_apt_says_is_told_at_once(repository, own_lists):
     assert "Syntax error" in answer["msg"]
 
 
+@pytest.mark.system
 def test_apt_reads_the_index_of_a_source(repository, tmp_path, own_lists):
     build(repository, "demo")
     source = tmp_path / "own.list"
@@ -121,6 +125,7 @@ def test_apt_reads_the_index_of_a_source(repository, tmp_path, own_lists):
     assert "Package: demo" in subprocess.check_output(["apt-cache", *only, "show", "demo"], text=True)
 
 
+@pytest.mark.system
 def test_index_lists_every_package_in_the_order_of_names(repository):
     files = [build(repository, name) for name in ("zeta", "alpha")]
     assert [package["name"] for package in run(repository)["packages"]] == ["alpha", "zeta"]
@@ -137,6 +142,7 @@ def test_index_lists_every_package_in_the_order_of_names(repository):
         ]
 
 
+@pytest.mark.system
 def test_second_run_changes_nothing_until_a_file_does(repository):
     file = build(repository, "demo")
     assert [run(repository)["changed"] for _run in range(2)] == [True, False]
@@ -147,6 +153,7 @@ def test_second_run_changes_nothing_until_a_file_does(repository):
     assert "Version: 1.0" not in (repository / "Packages").read_text()
 
 
+@pytest.mark.system
 def test_check_mode_says_what_would_change(repository):
     build(repository, "demo")
     assert run(repository, _ansible_check_mode=True)["changed"] is True
@@ -160,6 +167,7 @@ def test_directory_without_packages_gets_an_empty_index(repository):
     assert run(repository)["changed"] is False
 
 
+@pytest.mark.system
 def test_file_that_is_no_package_is_named(repository):
     (repository / "broken.deb").write_text("<html>404</html>")
     answer = run(repository)

@@ -305,10 +305,7 @@ def test_ten_runs_at_once_all_end_up_in_the_file(hosts):
     assert os.listdir(hosts.parent) == ["hosts"]
 
 
-needs_namespaces = pytest.mark.skipif(
-    subprocess.run(["unshare", "-m", "true"], check=False, capture_output=True).returncode != 0,
-    reason="this user may not make a mount namespace",
-)
+needs_namespaces = pytest.mark.system
 
 
 @needs_namespaces

@@ -18,9 +18,8 @@ from ansible_collections.aurora.cluster.plugins.modules.local_processes import M
 ROOT = Path(__file__).parents[4]
 MODULE = ROOT / "plugins/modules/local_processes.py"
 
-pytestmark = pytest.mark.skipif(
-    os.path.isdir("/run/systemd/system") and os.geteuid() != 0, reason="transient units of the system need root"
-)
+# Transient units of the system need root.
+pytestmark = [pytest.mark.system] if os.path.isdir("/run/systemd/system") else []
 
 
 def run(processes, **options):

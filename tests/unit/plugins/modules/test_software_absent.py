@@ -8,6 +8,8 @@ from ansible_collections.aurora.cluster.plugins.module_utils import _ownership
 from ansible_collections.aurora.cluster.plugins.modules.software_absent import remove_ours
 from doubles.apt_root import AptRoot
 
+pytestmark = pytest.mark.system
+
 
 @pytest.fixture
 def machine(tmp_path, monkeypatch) -> AptRoot:

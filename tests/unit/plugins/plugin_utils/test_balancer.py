@@ -103,6 +103,7 @@ def test_preflight_checks_each_certificate_against_its_name_and_key(checked, fil
 
 
 @pytest.mark.parametrize(("options", "said"), [("rsa:1024", "a key of 1024 bits"), ("rsa:2048 -sha1", "with SHA-1")])
+@pytest.mark.system
 def test_preflight_refuses_a_certificate_that_haproxy_cannot_load(checked, files, options, said):
     command = f"openssl req -x509 -CA ca.crt -CAkey ca.key -newkey {options} -nodes -subj /CN=old -keyout - -out -"
     made = subprocess.run(command.split(), cwd=files, check=True, capture_output=True)

@@ -124,6 +124,7 @@ def test_no_key_leaves_in_a_file_for_everybody(made, bring, glue):
 
 
 @pytest.mark.parametrize("option", [["-text", "-noout"], ["-text"]])
+@pytest.mark.system
 def test_no_key_leaves_that_is_spelled_out(made, bring, option):
     """As people do who look at a key and save what they see."""
     spelled = subprocess.run(["openssl", "pkey", *option], input=made["ca.key"], check=True, capture_output=True).stdout

@@ -15,7 +15,7 @@ def test_name_and_version(tmp_path, compression):
     assert preflight.package_of(str(file)) == ("mesos", "1:1.11.0-3~deb12")
 
 
-@pytest.mark.skipif(not shutil.which("dpkg-deb"), reason="needs dpkg-deb")
+@pytest.mark.system  # dpkg-deb
 @pytest.mark.parametrize("how", ["gzip", "xz", "zstd"])
 def test_packages_that_dpkg_makes(tmp_path, how):
     (tmp_path / "tree/DEBIAN").mkdir(parents=True)

@@ -68,13 +68,12 @@ def test_what_the_roles_and_the_tables_of_types_name_is_known():
     assert types - set(KNOWN.settings["zookeeper_options"]) == set()
 
 
+@pytest.mark.system
 def test_what_this_computer_s_systemd_knows():
     told = subprocess.run(
         ["/lib/systemd/systemd", "--dump-configuration-items"], capture_output=True, text=True, check=False
     ).stdout
     sections = dict(part.split("]\n", 1) for part in told.split("\n[") if "]\n" in part)
-    if "Service" not in sections:
-        pytest.skip("there is no systemd here")
     names = {
         line.partition("=")[0]
         for line in sections["Service"].splitlines()

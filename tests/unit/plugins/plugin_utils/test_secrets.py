@@ -283,6 +283,7 @@ def test_a_user_s_certificates_are_good_if_daemons_accept_them(tmp_path, company
     assert bool(told) == bool(problem)
 
 
+@pytest.mark.system
 def test_a_machine_reads_when_its_deployed_certificate_expires(copy, monkeypatch):
     def run(words):
         done = subprocess.run(words, capture_output=True, text=True, check=False)

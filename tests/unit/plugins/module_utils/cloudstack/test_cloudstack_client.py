@@ -265,6 +265,7 @@ def test_json_under_the_name_of_a_script_is_understood(connect):
     assert connect(said).list("listZones") == [{"id": 1}]
 
 
+@pytest.mark.system
 def test_certificates_are_checked_against_the_file_given(connect, server, tmp_path):
     command = "openssl req -x509 -newkey rsa:2048 -nodes -days 1 -subj /CN=x -addext subjectAltName=IP:127.0.0.1"
     pair = ["-keyout", str(tmp_path / "key.pem"), "-out", str(tmp_path / "cert.pem")]

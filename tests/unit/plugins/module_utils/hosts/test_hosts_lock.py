@@ -18,7 +18,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._hosts.write import
 
 NEW = ".hosts.aurora-cluster.new"
 NOBODY = 65534
-needs_root = pytest.mark.skipif(os.geteuid() != 0, reason="only root can become another user")
+needs_root = pytest.mark.system  # only root can become another user
 
 
 def test_the_lock_is_exclusive_and_leaves_nothing(hosts, monkeypatch):

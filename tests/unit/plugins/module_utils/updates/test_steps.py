@@ -40,6 +40,7 @@ def upgrade(machine):
     return Upgrade(run_command, str(machine.root), {}, False, True)
 
 
+@pytest.mark.system
 def test_the_machine_gets_the_release(machine):
     steps.begin(upgrade(machine), "trixie")
     steps.install(upgrade(machine), "trixie")
@@ -50,6 +51,7 @@ def test_the_machine_gets_the_release(machine):
     assert note.read_note()["installed"] == "an earlier boot"
 
 
+@pytest.mark.system
 def test_a_machine_that_reports_its_old_release_has_failed(machine):
     machine.publish("trixie", ("base-files", "13.8"), listed=False)
     steps.begin(upgrade(machine), "trixie")
@@ -58,6 +60,7 @@ def test_a_machine_that_reports_its_old_release_has_failed(machine):
 
 
 @pytest.mark.parametrize("cause", ["hold", "pin", "ssh"])
+@pytest.mark.system
 def test_a_refused_upgrade_leaves_sources_and_lists(machine, cause):
     if cause == "hold":
         machine.hold("libc6")
@@ -84,6 +87,7 @@ def test_obstacles(root, monkeypatch):
     assert "needs 300 MB in /boot" in release.find_obstacles("trixie", 1)[0]
 
 
+@pytest.mark.system
 def test_ubuntu_is_not_upgraded(root):
     root.write("etc/os-release", "ID=ubuntu\nID_LIKE=debian\nVERSION_CODENAME=noble\n")
     root.write("etc/apt/sources.list", text := f"deb copy:{root.root} noble main\n")
@@ -92,6 +96,7 @@ def test_ubuntu_is_not_upgraded(root):
     assert (root.root / "etc/apt/sources.list").read_text() == text
 
 
+@pytest.mark.system
 def test_settings_in_sysctl_conf_are_named(root):
     root.write("etc/sysctl.conf", "# vm.swappiness=1\n\n; a comment\n")
     assert release.list_cautions(root.apt, "trixie") == []
@@ -127,6 +132,7 @@ def test_notes_of_0_4_0_open(root, text, codename):
     assert note.read_note()["drained"] is False
 
 
+@pytest.mark.system
 def test_a_repair_removes_no_package_and_the_plan_names_it(root):
     with pytest.raises(subprocess.CalledProcessError):
         root.install(("needy", "1", "missing"))
@@ -138,6 +144,7 @@ def test_a_repair_removes_no_package_and_the_plan_names_it(root):
     assert root.apt.list_states()["needy"] == "unpacked"
 
 
+@pytest.mark.system
 def test_the_plan_names_what_a_repair_installs(root):
     with pytest.raises(subprocess.CalledProcessError):
         root.install(("needy", "1", "missing"))
@@ -149,6 +156,7 @@ def test_the_plan_names_what_a_repair_installs(root):
 
 
 @pytest.mark.parametrize(("allowed", "expected"), [("*", {"broken": "2"}), ("1", {})])
+@pytest.mark.system
 def test_a_half_configured_package_gets_its_fixed_version(root, allowed, expected):
     with pytest.raises(subprocess.CalledProcessError):
         root.install(("broken", "1", "", "exit 1"))

@@ -8,6 +8,8 @@ from ansible_collections.aurora.cluster.plugins.module_utils._updates import sim
 from ansible_collections.aurora.cluster.plugins.module_utils._updates.upgrade import Upgrade
 from doubles.apt_root import AptRoot, run_command
 
+pytestmark = pytest.mark.system
+
 
 @pytest.fixture
 def machine(tmp_path, monkeypatch):

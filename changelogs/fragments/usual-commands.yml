@@ -1,0 +1,7 @@
+---
+minor_changes:
+  - A fresh clone works without ``make``. Where packages or local machines are missing, the message names the playbooks that make them.
+  - README has an ``ansible.cfg`` with pipelining, which saves most calls of ssh. The commands on all pages use it.
+  - >-
+    ``make test`` needs only Python, ``make`` and ``git``, and no root. ``make test-all`` runs all that ``make test`` ran before.
+    ``make up`` checks its rights before it installs or builds anything.
