@@ -43,6 +43,18 @@ test -z "$(find . ! -user ada)"
 as_ada rm -r .cache
 """
 
+# README's command without make, with the newest ansible-core that pip has for this Python.
+WITHOUT_MAKE = """
+apt-get update -qq
+apt-get install -qq --yes --no-install-recommends git python3-venv >/dev/null
+python3 -m venv ~/ansible
+. ~/ansible/bin/activate
+pip install --quiet ansible-core
+ansible-playbook site.yml && exit 1
+eval "$(grep '^ansible-playbook aurora.cluster.provision ' README.md)"
+ansible-playbook aurora.cluster.destroy
+"""
+
 # Stands in for Ubuntu: apt knows no archive from Debian, and does not trust Debian's keys by default.
 OTHER_SYSTEM = """
 sed -i 's/^ID=.*/ID=ubuntu/' /usr/lib/os-release
@@ -97,6 +109,12 @@ def test_make_up(release):
     assert f"sudo make up CLUSTER=fresh{release}" in said
     assert "Hello World from " in said
     assert "firewall of this computer" not in said
+
+
+def test_plain_commands_without_make():
+    said = run_in_system("13", PATIENCE + WITHOUT_MAKE + NOTHING_IS_LEFT)
+    assert said.count("`ansible-playbook aurora.cluster.provision`") == 1
+    assert "Hello World from " in said
 
 
 @pytest.mark.parametrize("release", SYSTEMS)
