@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The quick tests of the embedded packages that `make test` leaves out, but of those that passed on this computer as they are: the same sources and tests, and the same
+# The quick tests of the embedded packages that `make test` leaves out, unless they have passed on this computer as they are: the same sources and tests, and the same
 # Debian packages. `pytest embedded/mesos/tests` runs them in any case.
 set -euo pipefail
 cd "$(dirname "$0")/.."

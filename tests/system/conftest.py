@@ -4,6 +4,6 @@
 from ansible.plugins.loader import init_plugin_loader
 from ansible.utils.collection_loader import AnsibleCollectionConfig
 
-# Before anything of the collection is imported: templates find no filter of one that came another way.
+# Before anything of the collection is imported: otherwise templates find none of its filters.
 if not AnsibleCollectionConfig.collection_finder:  # tests/unit may be in the same run
     init_plugin_loader([])

@@ -30,7 +30,7 @@ class Clone:
         self.run("git", "add", "--all")
 
     def run(self, *command: str, status: int = 0, cwd: Path | None = None, **environment: str) -> str:
-        # The set of machines must not be one that this computer has.
+        # This computer has no set of machines with that name.
         environment |= {"HOME": str(self.home), "PATH": os.environ["PATH"], "LANG": "C.UTF-8", "CLUSTER": "unmade"}
         done = subprocess.run(
             command, cwd=cwd or self.root, env=environment, stdin=subprocess.DEVNULL, capture_output=True, check=False
