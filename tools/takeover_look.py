@@ -1,20 +1,26 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What takeover.py asks on machines, through their Python: each answer is JSON, a dictionary of what must stay for each kind of thing.
+"""What the takeover asks on machines, through their Python. Each answer is JSON.
 
 fill ZOOKEEPER             put some data of a user into ZooKeeper
-cluster ZOOKEEPER MASTER   znodes, agents, frameworks and tasks, asked on a machine that has Aurora's clients
+cluster MASTER SCHEME      znodes, agents, frameworks and tasks, asked on a machine that has Aurora's clients
 machine                    lines of the hosts file, and processes of tasks that write the time each second
+status URL                 the status of a request without a login
+fetch URL                  the JSON at an address
 installed                  packages, units and drop-ins of the cluster's components
 """
 
 from __future__ import annotations
 
+import base64
 import hashlib
 import json
+import netrc
 import re
+import ssl
 import subprocess
 import sys
 import time
+import urllib.error
 import urllib.request
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -23,6 +29,7 @@ from typing import Any
 OWN = "/somebody"
 LOGIN = ("digest", "somebody:example")
 OURS = re.compile("aurora|cluster-|mesos|thermos|zookeeper")
+AUTHORITY = "/etc/aurora-cluster/ca.crt"
 BEATS = "beats"  # the file of a task, a line each second: its process and the time
 
 
@@ -46,12 +53,15 @@ def fill(host: str) -> dict[str, object]:
 
 def znodes(client: Any, path: str) -> Iterator[tuple[str, str]]:
     """Each lasting znode; a user's with what it holds, when it was last changed, and who may."""
-    from kazoo.exceptions import NoNodeError
+    from kazoo.exceptions import NoAuthError, NoNodeError
 
     try:
         data, stat = client.get(path)
         acls, children = client.get_acls(path)[0], client.get_children(path)
     except NoNodeError:  # it was about to go
+        return
+    except NoAuthError:
+        yield path, "closed" if path.startswith(OWN) else ""
         return
     if stat.ephemeralOwner:
         return
@@ -65,20 +75,40 @@ def tasks() -> Iterator[tuple[str, str]]:
     def aurora(*words: str) -> str:
         return subprocess.run(["aurora", "job", *words], check=True, stdout=subprocess.PIPE, text=True).stdout
 
-    for name in ("hello", "beating", "done", "waiting"):
-        found = json.loads(aurora("status", "--write-json", f"example/www-data/prod/{name}"))
+    # The list has no job whose tasks have all ended.
+    for key in {*aurora("list", "example").split(), "example/www-data/prod/done"}:
+        found = json.loads(aurora("status", "--write-json", key))
         for task in (task for job in found for task in [*job["active"], *job["inactive"]]):
             assigned = task["assignedTask"]
             yield assigned["taskId"], f"{task['status']} on {assigned.get('slaveHost') or 'no host'}"
 
 
-def cluster(ensemble: str, master: str) -> dict[str, object]:
+def fetch(url: str, logged_in: bool = True) -> Any:
+    """Return the JSON at an address. With TLS, the login is the operator's, which root has for the schedulers."""
+    request, context = urllib.request.Request(url), None
+    if url.startswith("https:"):
+        context = ssl.create_default_context(cafile=AUTHORITY)
+        if logged_in:
+            login, _account, password = next(iter(netrc.netrc().hosts.values()))
+            request.add_header("Authorization", "Basic " + base64.b64encode(f"{login}:{password}".encode()).decode())
+    with urllib.request.urlopen(request, timeout=60, context=context) as said:
+        return json.load(said)
+
+
+def find_status(url: str) -> int:
+    try:
+        fetch(url, logged_in=False)
+    except urllib.error.HTTPError as error:
+        return error.code
+    return 200
+
+
+def cluster(master: str, scheme: str) -> dict[str, object]:
     def answer(path: str) -> Any:
-        with urllib.request.urlopen(f"http://{master}:5050/{path}", timeout=60) as said:
-            return json.load(said)[path]
+        return fetch(f"{scheme}://{master}:5050/{path}")[path]
 
     return {
-        "znodes": dict(znodes(zookeeper(ensemble), "/")),
+        "znodes": dict(znodes(zookeeper(master), "/")),
         "agents": {agent["hostname"]: agent["id"] for agent in answer("slaves")},
         "frameworks": {framework["id"]: framework["name"] for framework in answer("frameworks")},
         "tasks": dict(tasks()),
@@ -119,6 +149,7 @@ def list_installed() -> dict[str, object]:
 
 
 if __name__ == "__main__":
-    answers: dict[str, Callable[..., dict[str, object]]]
+    answers: dict[str, Callable[..., object]]
     answers = {"fill": fill, "cluster": cluster, "machine": machine, "installed": list_installed}
+    answers |= {"status": find_status, "fetch": fetch}
     print(json.dumps(answers[sys.argv[1]](*sys.argv[2:])))

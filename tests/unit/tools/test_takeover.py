@@ -3,31 +3,35 @@
 
 from __future__ import annotations
 
-import importlib.util
+import importlib
 import subprocess
+import threading
+import time
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
+
+import pytest
 
 TOOLS = Path(__file__).parents[3] / "tools"
 
 
-def load(name: str):
-    spec = importlib.util.spec_from_file_location(name, TOOLS / f"{name}.py")
-    module = importlib.util.module_from_spec(spec)
-    spec.loader.exec_module(module)
-    return module
+@pytest.fixture
+def load(monkeypatch):
+    monkeypatch.syspath_prepend(TOOLS)
+    return importlib.import_module
 
 
-def test_what_is_gone_or_other_is_lost_and_what_came_is_not():
+def test_what_is_gone_or_other_is_lost_and_what_came_is_not(load):
     before = {"agents": {"a": "1", "b": "2"}, "processes": {"x": "7"}, "pauses": {"x": 1}}
     after = {"agents": {"b": "3", "c": "4"}, "processes": {"x": "7"}, "pauses": {"x": 9}}
-    assert load("takeover").lost(before, before) == []
-    assert load("takeover").lost(before, after) == [
+    assert load("taking_over.holdings").list_lost(before, before) == []
+    assert load("taking_over.holdings").list_lost(before, after) == [
         "agents: a was '1' and is None",
         "agents: b was '2' and is '3'",
     ]
 
 
-def test_a_task_that_was_started_anew_has_another_process(tmp_path, monkeypatch):
+def test_a_task_that_was_started_anew_has_another_process(load, tmp_path, monkeypatch):
     look = load("takeover_look")
     file = tmp_path / "beats"
     file.write_text("7 100\n7 101\n9 104\n")
@@ -36,8 +40,44 @@ def test_a_task_that_was_started_anew_has_another_process(tmp_path, monkeypatch)
     assert look.process(file) == ("7 9", 3)
 
 
-def test_each_release_is_a_commit_of_this_history():
-    releases = load("takeover").find_releases()
-    assert releases["0.4.0"] == "6f65dec2"
+def test_each_release_is_a_commit_of_this_history(load):
+    releases = load("taking_over.releases").find_releases()
+    assert (releases["0.4.0"], releases["1.0.0"]) == ("6f65dec2", "6e93c4a1")
     for commit in releases.values():
         subprocess.run(["git", "merge-base", "--is-ancestor", commit, "HEAD"], cwd=TOOLS, check=True)
+
+
+def test_the_latest_release_offered_each_feature(load):
+    releases = load("taking_over.releases")
+    assert all(releases.has_file("6e93c4a1", feature.since) for feature in load("taking_over.features").FEATURES)
+    assert not releases.has_file("6f65dec2", "roles/cluster_balancer")
+
+
+def test_the_commands_come_from_the_porting_page(load):
+    page = (TOOLS.parent / "docs/porting.md").read_text(encoding="utf-8")
+    commands = load("taking_over.releases").read_upgrade(page, {"SOURCE": "new.tar.gz", "INVENTORY": "my hosts"})
+    assert commands[0] == ["ansible-galaxy", "collection", "install", "--force", "new.tar.gz"]
+    assert commands[-1] == ["ansible-playbook", "-i", "my hosts", "aurora.cluster.site"]
+
+
+def test_a_request_fails_unless_it_gets_the_page(load):
+    answers = [(200, b"Hello"), (503, b"Hello"), (200, b"another page")]
+
+    class Route(BaseHTTPRequestHandler):
+        def do_GET(self):
+            status, body = answers.pop(0) if answers else (200, b"Hello")
+            self.send_response(status)
+            self.end_headers()
+            self.wfile.write(body)
+
+    requests = load("taking_over.load")
+    with HTTPServer(("127.0.0.1", 0), Route) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        page = requests.Page("127.0.0.1", "web", "Hello", port=server.server_port)
+        with requests.send_requests([page]) as sent:
+            end = time.monotonic() + 120
+            while len(sent.answered) < 2 and time.monotonic() < end:
+                time.sleep(0.05)
+        server.shutdown()
+    assert [line.partition(" ")[2] for line in sent.failed] == ["web: 503 'Hello'", "web: 200 'another page'"]
+    assert "ConnectionRefusedError" in page.find_problem()

@@ -1,0 +1,217 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What an operator can switch on. Each feature says how, and asks the running system after the upgrade whether it still works."""
+
+from __future__ import annotations
+
+import re
+import shlex
+import time
+from pathlib import Path
+from typing import Any, ClassVar
+from urllib.parse import urlencode
+
+from taking_over.commands import MACHINES_DIRECTORY, PATIENCE, Failed, Operator, ask, run_on, wait_until_right
+from taking_over.holdings import JOB_FILE
+from taking_over.inventory import MASTER, TOOLS
+from taking_over.load import Page
+
+WEB, SHOP = "web.example.org", "shop.example.org"
+
+
+class Feature:
+    title: ClassVar[str]
+    since: ClassVar[str]  # a file that the releases with this feature have
+    variables: ClassVar[dict[str, Any]] = {}
+    groups: ClassVar[dict[str, list[str]]] = {}
+
+    def __init__(self, operator: Operator) -> None:
+        self.operator = operator
+
+    def switch_on(self) -> None:
+        """Do what is left after `site` of the earlier release."""
+
+    def look(self) -> dict[str, Any]:
+        """Return what must stay as it is."""
+        return {}
+
+    def list_pages(self) -> list[Page]:
+        """Return what must answer each request during the upgrade."""
+        return []
+
+    def check(self) -> None:
+        """Fail unless the feature works."""
+        raise NotImplementedError
+
+    def switch_off(self) -> None:
+        """Remove what `reset` does not."""
+
+
+def run_as(user: str, command: str, given: str = "") -> str:
+    return run_on(TOOLS, "runuser", "--login", user, "--command", shlex.quote(command), given=given)
+
+
+def find_address(machine: str) -> str:
+    return run_on(machine, "echo $SSH_CONNECTION").split()[2]
+
+
+class Tls(Feature):
+    """With a login that is in ~/.netrc of an ordinary user, which is all that a team had before job roles."""
+
+    title, since = "TLS", "playbooks/secure.yml"
+    variables: ClassVar[dict[str, Any]] = {
+        "aurora_cluster_security": "tls",
+        "aurora_scheduler_tls_port": 8443,
+        "aurora_scheduler_users": {"bob": "example-of-bob, web"},
+        "aurora_scheduler_roles": {"web": "thrift.AuroraSchedulerManager:*:www-data"},
+    }
+
+    def switch_on(self) -> None:
+        run_on(TOOLS, "useradd --create-home bob")
+        run_as("bob", "umask 077; cat >.netrc", given=f"machine {MASTER} login bob password example-of-bob\n")
+        self.check()
+
+    def check(self) -> None:
+        run_as("bob", f"aurora update start example/www-data/prod/beating {JOB_FILE}")
+        if (status := ask(TOOLS, "status", f"https://{MASTER}:5050/state")) != 401:
+            raise Failed(f"the master answers a request without a login with status {status}")
+
+
+class Monitoring(Feature):
+    title, since = "monitoring", "playbooks/monitoring.yml"
+    variables: ClassVar[dict[str, Any]] = {
+        "cluster_monitoring_alerts_to": "http://127.0.0.1:9999/hook",  # so that there is an Alertmanager
+        "cluster_monitoring_health_timeout": PATIENCE,
+    }
+
+    def fetch(self, path: str) -> Any:
+        return ask(TOOLS, "fetch", f"https://{TOOLS}:9090/api/v1/{path}")["data"]
+
+    def query(self, text: str, moment: str = "") -> dict[str, str]:
+        found = self.fetch(f"query?{urlencode({'query': text, 'time': moment})}")["result"]
+        return {str(sorted(series["metric"].items())): series["value"][1] for series in found}
+
+    def switch_on(self) -> None:
+        self.operator.play("monitoring")
+        self.check()
+        (self.operator.place / "moment").write_text(str(int(time.time())), encoding="utf-8")
+        self.check()  # the samples up to that moment have then arrived
+
+    def look(self) -> dict[str, Any]:
+        return self.query("up", (self.operator.place / "moment").read_text(encoding="utf-8"))
+
+    def check(self) -> None:
+        begin = int(time.time())
+
+        def find_silent_targets() -> str:
+            answering = self.query(f"up == 1 and timestamp(up) > {begin}")
+            targets = self.fetch("targets")["activeTargets"]
+            if targets and len(answering) == len(targets):
+                return ""
+            errors = [target["lastError"] for target in targets if target["lastError"]]
+            return f"Prometheus has new samples of {len(answering)} of its {len(targets)} targets: {errors}"
+
+        wait_until_right(find_silent_targets)
+        run_on(TOOLS, "amtool --alertmanager.url=http://localhost:9093 alert query")
+
+
+class NightlyBackup(Feature):
+    """The units are written on a machine, because this computer may have no systemd, and must not keep a timer."""
+
+    title, since = "nightly backups", "playbooks/backup_schedule.yml"
+    unit = "aurora-cluster-backup-example"
+
+    def schedule(self, when: str) -> None:
+        self.operator.play(
+            "backup_schedule",
+            backup_schedule=when,
+            backup_keep=14,
+            ansible_connection="ssh",
+            ansible_host=TOOLS,
+            ansible_user="root",
+            ansible_ssh_common_args=f"-F {MACHINES_DIRECTORY}/ssh_config",
+            ansible_python_interpreter="/usr/bin/python3",
+        )
+
+    def list_backups(self) -> set[Path]:
+        return {file.parent for file in self.operator.place.glob("backups/example-*/zookeeper*.tar.gz")}
+
+    def switch_on(self) -> None:
+        self.schedule("daily")
+        self.check()
+
+    def look(self) -> dict[str, Any]:
+        return {backup.name: sorted(file.name for file in backup.iterdir()) for backup in self.list_backups()}
+
+    def check(self) -> None:
+        """Run the unit's command on this computer, with only the unit's directory and environment."""
+        run_on(TOOLS, f"systemctl is-active {self.unit}.timer")
+        unit = run_on(TOOLS, f"cat /etc/systemd/system/{self.unit}.service")
+        [command], [directory], variables = (
+            re.findall(f"^{key}=(.*)$", unit, re.MULTILINE) for key in ("ExecStart", "WorkingDirectory", "Environment")
+        )
+        environment = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LANG": "C.UTF-8", "HOME": str(Path.home())}
+        environment.update(word.partition("=")[::2] for line in variables for word in shlex.split(line))
+        before = self.list_backups()
+        self.operator.run(*shlex.split(command), directory=Path(directory), environment=environment)
+        if len(self.list_backups() - before) != 1:
+            raise Failed(f"the command of {self.unit}.service made no backup, see {self.operator.log}")
+
+    def switch_off(self) -> None:
+        self.schedule("never")
+
+
+class Route(Feature):
+    title, since = "a route", "roles/cluster_balancer"
+    variables: ClassVar[dict[str, Any]] = {
+        "cluster_balancer_routes": {WEB: "www-data/prod/hello_web", SHOP: "shop/prod/web"},
+        "cluster_balancer_certificates": {SHOP: "authority"},
+        "cluster_balancer_health_timeout": PATIENCE,
+        "hello_world_timeout": PATIENCE,
+    }
+    groups: ClassVar[dict[str, list[str]]] = {"cluster_balancer": [TOOLS]}
+
+    def list_pages(self) -> list[Page]:
+        return [Page(find_address(TOOLS), WEB, "Hello Web")]
+
+    def check(self) -> None:
+        """Replace the tasks of the earlier executor, while the requests go on."""
+        run_on(TOOLS, "aurora job restart example/www-data/prod/hello_web")
+
+
+class Team(Feature):
+    """The team of the release's docs/teams.md. The member keeps the settings that the earlier release wrote."""
+
+    title, since = "a team", "playbooks/client_settings.yml"
+    key, secret = "example/shop/prod/web", "example-of-the-database"
+    variables: ClassVar[dict[str, Any]] = {
+        "aurora_cluster_logins": {"ann": "example-of-ann"},
+        "aurora_cluster_job_roles": {
+            "shop": {"uid": 2001, "logins": ["ann"], "secrets": {"database": secret}, "directories": ["/srv/shop"]}
+        },
+    }
+
+    def switch_on(self) -> None:
+        self.operator.play("client_settings", client_settings_login="ann")
+        run_on(TOOLS, "useradd --create-home ann")
+        for file in self.operator.place.glob("client-settings/ann/example.*"):
+            install = f"install -D -m 600 /dev/stdin .aurora/clusters.d/{file.name}"
+            run_as("ann", install, given=file.read_text(encoding="utf-8"))
+        page = (self.operator.collection / "docs/teams.md").read_text(encoding="utf-8")
+        [job] = re.findall(r"```python\n(.*?)```", page, re.DOTALL)
+        run_as("ann", "cat >web.aurora", given=f"{job}jobs = [web(instances=2)]\n")
+        run_as("ann", f"aurora update start --wait {self.key} web.aurora")
+
+    def list_pages(self) -> list[Page]:
+        text = f"The password has {len(self.secret)} characters"
+        return [Page(find_address(TOOLS), SHOP, text, self.operator.secrets / "ca.crt")]
+
+    def check(self) -> None:
+        if "GET / " not in run_as("ann", f"aurora task logs --stderr {self.key}/0 2>&1"):
+            raise Failed(f"ann does not see the requests in the output of {self.key}")
+        run_as("ann", f"aurora job restart {self.key}")
+        said = run_as("ann", "! aurora job killall example/www-data/prod/waiting 2>&1")
+        if "ann" not in said:
+            raise Failed(f"ann cannot kill a job of another role, but not because of her login: {said}")
+
+
+FEATURES = (Tls, Route, Team, NightlyBackup, Monitoring)

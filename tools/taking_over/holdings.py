@@ -1,0 +1,73 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The jobs and data that a cluster of any release holds, and what an upgrade has lost of them."""
+
+from __future__ import annotations
+
+import hashlib
+from typing import Any
+
+from taking_over.commands import Operator, ask, run_on, wait_until_right
+from taking_over.inventory import MACHINES, MASTER, TOOLS
+
+JOBS = r"""
+def task(name, cmdline, cpu):
+  return Task(name=name, processes=[Process(name=name, cmdline=cmdline)], resources=Resources(cpu=cpu, ram=16*MB, disk=16*MB))
+
+common = dict(cluster='example', role='www-data', environment='prod')
+jobs = [
+  Service(name='beating', instances=BEATING, task=task('beating', 'while :; do echo $$ $(date +%s) >>beats; sleep 1; done', 0.05), **common),
+  Job(name='done', task=task('done', 'true', 0.05), **common),
+  Service(name='waiting', task=task('waiting', 'true', 64), **common),
+]
+"""
+JOB_FILE = "/srv/jobs.aurora"
+STATES = {"beating": "RUNNING", "done": "FINISHED", "waiting": "PENDING"}
+BEATING = 3  # instances
+Seen = dict[str, dict[str, Any]]
+
+
+def look(operator: Operator) -> Seen:
+    """Return all that must stay as it is."""
+    seen: Seen = ask(TOOLS, "cluster", MASTER, "https" if operator.secrets.exists() else "http")
+    for machine in MACHINES:
+        for kind, found in ask(machine, "machine").items():
+            seen.setdefault(kind, {}).update({f"{machine}: {what}": value for what, value in found.items()})
+    files = [file for file in operator.secrets.glob("*") if file.is_file()]
+    seen["secrets"] = {file.name: hashlib.sha256(file.read_bytes()).hexdigest() for file in files}
+    return seen
+
+
+def list_lost(before: Seen, after: Seen) -> list[str]:
+    return [
+        f"{kind}: {what} was {value!r} and is {after[kind].get(what)!r}"
+        for kind, things in before.items()
+        if kind != "pauses"
+        for what, value in things.items()
+        if after[kind].get(what) != value
+    ]
+
+
+def fill_cluster(operator: Operator) -> None:
+    """Use the cluster as somebody who has data and jobs there."""
+
+    def find_unsettled_jobs() -> str:
+        seen = look(operator)
+        states = {
+            name: {what.split()[0] for task, what in seen["tasks"].items() if f"-{name}-" in task} for name in STATES
+        }
+        if states == {name: {state} for name, state in STATES.items()} and len(seen["processes"]) == BEATING:
+            return ""
+        return f"the jobs did not come as far as {STATES}: {states}"
+
+    ask(TOOLS, "fill", MASTER)
+    for machine in MACHINES:
+        run_on(machine, "echo 192.0.2.77 printer >>/etc/hosts")
+    run_on(TOOLS, f"cat >{JOB_FILE}", given=f"BEATING = {BEATING}\n{JOBS}")
+    for name in STATES:
+        run_on(TOOLS, "aurora", "job", "create", f"example/www-data/prod/{name}", JOB_FILE)
+    wait_until_right(find_unsettled_jobs)
+
+
+def update_unchanged_job() -> None:
+    """Update a job with the file that it came from, which is no reason to restart a task."""
+    run_on(TOOLS, "aurora", "update", "start", "example/www-data/prod/beating", JOB_FILE)

@@ -1,0 +1,44 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What git knows of the releases: their commits, their files, and the commands of their porting page."""
+
+from __future__ import annotations
+
+import re
+import shlex
+import subprocess
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+# A later release is the commit that added its record to tests/released.
+FIRST_RELEASES = {"0.1.0": "0bd57f2", "0.2.0": "d70a26b", "0.3.0": "dfbd9c1", "0.4.0": "6f65dec2", "1.0.0": "6e93c4a1"}
+
+
+def ask_git(*arguments: str) -> str:
+    return subprocess.check_output(["git", *arguments], cwd=ROOT, text=True).strip()
+
+
+def find_releases() -> dict[str, str]:
+    """Return the commit of each release, by version."""
+    return {
+        record.stem: FIRST_RELEASES.get(record.stem)
+        or ask_git("log", "-1", "--format=%h", "--diff-filter=A", "--", str(record))
+        for record in sorted(ROOT.glob("tests/released/*.json"))
+    }
+
+
+def has_file(commit: str, path: str) -> bool:
+    return bool(ask_git("ls-tree", "--name-only", commit, path))
+
+
+def list_own_playbooks(commit: str) -> list[Path]:
+    """Return playbooks as users of that release wrote them."""
+    version = next((version for version, known in find_releases().items() if known == commit), commit)
+    return sorted(ROOT.glob(f"tests/released/{version}/own.yml"))
+
+
+def read_upgrade(page: str, values: dict[str, str]) -> list[list[str]]:
+    """Return the commands of the porting page's section "Every upgrade", with values for its words in capitals."""
+    section = page.partition("\n## Every upgrade\n")[2].partition("\n## ")[0]
+    lines = "".join(re.findall(r"```sh\n(.*?)```", section, re.DOTALL)).splitlines()
+    commands = [shlex.split(line, comments=True) for line in lines]
+    return [[values.get(word, word) for word in command] for command in commands if command]

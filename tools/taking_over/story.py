@@ -1,0 +1,154 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The steps of one takeover, from the deployment with the earlier release to the removal of the machines."""
+
+from __future__ import annotations
+
+import json
+import re
+import shutil
+import time
+
+from taking_over import holdings, inventory
+from taking_over.commands import CLUSTER, MACHINES_DIRECTORY, Failed, Operator, ask, run_on, wait_until_right
+from taking_over.features import FEATURES
+from taking_over.load import send_requests
+from taking_over.releases import ROOT, ask_git, has_file, list_own_playbooks, read_upgrade
+
+OWN_DROP_IN = "/etc/systemd/system/mesos-agent.service.d/own.conf"
+# Variables of the operator's other roles, which resemble options of the playbooks.
+OF_OTHER_ROLES = {"backup_keep_days": 30, "machines": {"master": {"rack": "a1"}}}
+REFUSES_OTHER_ROLES = "6e93c4a1"
+
+
+class Takeover:
+    def __init__(self, commit: str, present: str) -> None:
+        self.commit, self.present, self.started = commit, present, time.monotonic()
+        self.operator = Operator(commit)
+        self.features = [feature(self.operator) for feature in FEATURES if has_file(commit, feature.since)]
+        self.record = self.operator.place / "before.json"
+
+    def tell(self, text: str) -> None:
+        print(f"{time.monotonic() - self.started:5.0f} s  {text}", flush=True)
+
+    def look(self) -> holdings.Seen:
+        return holdings.look(self.operator) | {feature.title: feature.look() for feature in self.features}
+
+    def write_inventory(self, with_other_roles: bool) -> None:
+        variables = inventory.name_packages(one_source=has_file(self.commit, "roles/_common"))
+        groups: dict[str, list[str]] = {}
+        for feature in self.features:
+            variables |= feature.variables
+            groups |= feature.groups
+        inventory.write_inventory(
+            self.operator.inventory, variables | OF_OTHER_ROLES if with_other_roles else variables, groups
+        )
+
+    def deploy_release(self) -> None:
+        operator = self.operator
+        operator.begin()
+        operator.run("ansible-galaxy", "collection", "install", str(operator.build_archive(self.commit)))
+        built = ROOT / ".cache/released" / self.commit  # kept for later runs
+        for build in sorted(operator.collection.glob("embedded/*/build.py")):
+            operator.run("python3", "-B", str(build), str(built))
+        shutil.copytree(built, operator.packages)
+        self.write_inventory(with_other_roles=not ask_git("rev-parse", self.commit).startswith(REFUSES_OTHER_ROLES))
+        for playbook in ("provision", "site", "hello_world"):
+            operator.play(playbook)
+        holdings.fill_cluster(operator)
+        self.tell(f"{self.commit} runs")
+        for feature in self.features:
+            feature.switch_on()
+            self.tell(f"switched on: {feature.title}")
+        before = self.look()
+        self.record.write_text(json.dumps(before), encoding="utf-8")
+        self.tell("to keep: " + ", ".join(f"{kind} {len(things)}" for kind, things in before.items() if things))
+
+    def follow_porting_page(self) -> list[str]:
+        """Run the commands of "Every upgrade", and return what is wrong with their plans."""
+        operator = self.operator
+        for package in ROOT.glob(".cache/packages/mesos*.deb"):  # `packages` compiles Mesos unless this is current
+            shutil.copy2(package, operator.packages)
+        values = {"INVENTORY": str(operator.inventory), "SOURCE": str(operator.build_archive(self.present))}
+        commands = read_upgrade(ask_git("show", f"{self.present}:docs/porting.md"), values)
+        said = "".join(operator.run(*command) for command in commands)
+        return [f"the plan calls a running component new: {row}" for row in set(re.findall(r"\w+ +\w+ +new\b", said))]
+
+    def upgrade(self) -> None:
+        before = json.loads(self.record.read_text(encoding="utf-8"))
+        self.write_inventory(with_other_roles=True)
+        pages = [page for feature in self.features for page in feature.list_pages()]
+        for page in pages:
+            wait_until_right(page.find_problem)
+        with send_requests(pages) as load:
+            problems = self.follow_porting_page()
+            self.tell("upgraded")
+            holdings.update_unchanged_job()
+            if changes := sum(map(int, re.findall(r" ok=\d+ +changed=(\d+)", self.operator.play("site")))):
+                problems.append(f"a second run changed {changes} things, see {self.operator.log}")
+            after = self.look()
+            if problems := problems + holdings.list_lost(before, after):
+                raise Failed("\n".join(problems))
+            pause = max(after["pauses"].values())
+            self.tell(f"nothing was lost, and a second run changed nothing; the longest pause of a task was {pause} s")
+            for feature in self.features:
+                feature.check()
+                self.tell(f"still works: {feature.title}")
+        if load.failed:
+            raise Failed("\n".join([f"{len(load.failed)} requests failed:", *load.failed[:20]]))
+        if pages:
+            self.tell(f"all {len(load.answered)} requests were answered")
+        self.operator.play("status")
+
+    def check_reset(self) -> None:
+        """Fail unless `reset` takes the earlier release's work for the collection's own, and nothing else."""
+        for feature in self.features:
+            feature.switch_off()
+        for machine in inventory.MACHINES:
+            run_on(machine, f"install -D /dev/null {OWN_DROP_IN}")
+        self.operator.play("reset", aurora_cluster_confirm="example", reset_data=True)
+        problems = []
+        for machine in inventory.MACHINES:
+            found = ask(machine, "installed")
+            problems += [f"{machine}: reset left {what}" for what in [*found["packages"], *found["units"]]]
+            if OWN_DROP_IN not in found["drop-ins"] or "printer" not in run_on(machine, "cat /etc/hosts"):
+                problems.append(f"{machine}: reset removed the user's {OWN_DROP_IN}, or the user's line in /etc/hosts")
+        if problems:
+            raise Failed("\n".join(problems))
+
+    def wind_up(self) -> None:
+        playbooks = list_own_playbooks(self.commit)
+        # A playbook that removes the machines would leave nothing to reset.
+        last = [path for path in playbooks if "aurora.cluster.destroy" in path.read_text(encoding="utf-8")]
+        for playbook in playbooks:
+            if playbook not in last:
+                self.operator.play(playbook)
+                self.tell("a playbook of that release's users ran")
+        self.check_reset()
+        self.tell("reset removed the installation of that release, and kept the user's files")
+        for playbook in last:
+            self.operator.play(playbook)
+            self.tell("a playbook of that release's users deployed the machines again, and removed them")
+
+    def clean_up(self) -> None:
+        if MACHINES_DIRECTORY.exists():
+            self.operator.play("destroy")
+        shutil.rmtree(self.operator.place, ignore_errors=True)
+
+
+def take_over(commit: str, present: str, keep: bool) -> None:
+    takeover = Takeover(commit, present)
+    resumes = MACHINES_DIRECTORY.exists()
+    if resumes and not (keep and takeover.record.exists()):
+        raise Failed(
+            f"there are machines of the set {CLUSTER} already. Run `make down CLUSTER={CLUSTER}`, or set CLUSTER to another name"
+        )
+    passed = False
+    try:
+        if not resumes:
+            takeover.deploy_release()
+        takeover.upgrade()
+        takeover.wind_up()
+        passed = True
+    finally:
+        if passed or not keep:
+            takeover.clean_up()
