@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import shutil
 import subprocess
@@ -54,7 +55,8 @@ def test_site_names_the_commands_for_machines_and_packages_once(clone):
 
 @pytest.mark.system  # ssh
 def test_site_names_the_command_for_machines_once(clone):
-    said = clone.run("ansible-playbook", "site.yml", "-e", '{"aurora_cluster_packages": {}}', status=2)
+    variables = {"aurora_cluster_packages": {}, "instances_local_directory": str(clone.home / "machines")}
+    said = clone.run("ansible-playbook", "site.yml", "-e", json.dumps(variables), status=2)
     assert said.count("`ansible-playbook aurora.cluster.provision`") == 1
 
 

@@ -55,6 +55,13 @@ def test_a_machine_as_it_should_be():
     assert said_of({}) == ([], [])
 
 
+def test_a_user_is_told_that_local_machines_need_root(monkeypatch):
+    monkeypatch.setattr("os.geteuid", lambda: 1000)
+    problem = {"kind": "failed", "reason": "Unable to create local directories"}
+    (line,), _warnings = said_of({"problem": problem}, {"aurora_cluster_provider": "local"})
+    assert line.endswith("need root, and `ansible-playbook aurora.cluster.provision` creates them")
+
+
 @pytest.mark.parametrize(
     ("kind", "reason", "said"),
     [
