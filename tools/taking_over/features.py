@@ -55,7 +55,7 @@ def find_address(machine: str) -> str:
 
 
 class Tls(Feature):
-    """With a login that is in ~/.netrc of an ordinary user, which is all that a team had before job roles."""
+    """With a login that is in ~/.netrc of an ordinary user, as teams had before job roles."""
 
     title, since = "TLS", "playbooks/secure.yml"
     variables: ClassVar[dict[str, Any]] = {

@@ -27,7 +27,7 @@ Seen = dict[str, dict[str, Any]]
 
 
 def look(operator: Operator) -> Seen:
-    """Return all that must stay as it is."""
+    """Return what must stay as it is."""
     seen: Seen = ask(TOOLS, "cluster", MASTER, "https" if operator.secrets.exists() else "http")
     for machine in MACHINES:
         for kind, found in ask(machine, "machine").items():

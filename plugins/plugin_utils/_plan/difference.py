@@ -45,7 +45,7 @@ def programs(seen: dict) -> tuple[list[str], list[str]]:
             missing.append(f"{name} {after}".rstrip("* "))
         elif version and not fnmatch.fnmatchcase(present, version):
             changes.append(f"{name} {before} to {after}")
-    return missing, changes
+    return list(dict.fromkeys(missing)), list(dict.fromkeys(changes))  # several daemons may want the same program
 
 
 def release(version: str) -> list[int]:

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Which of the collection's playbooks belong to this run: those on the command line, and all that they import."""
+"""Which of the collection's playbooks belong to this run: those on the command line, and their imports."""
 
 from __future__ import annotations
 

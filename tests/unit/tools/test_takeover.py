@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""tools/takeover.py tells what a cluster has lost; on machines, `make release` runs it."""
+"""tools/takeover.py reports what a cluster has lost; on machines, `make release` runs it."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def test_a_task_that_was_started_anew_has_another_process(load, tmp_path, monkey
     look = load("takeover_look")
     file = tmp_path / "beats"
     file.write_text("7 100\n7 101\n9 104\n")
-    sizes = iter([1, 2])  # it goes on to write
+    sizes = iter([1, 2])  # it keeps writing
     monkeypatch.setattr(look.Path, "stat", lambda _path: type("Stat", (), {"st_size": next(sizes)}))
     assert look.process(file) == ("7 9", 3)
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A member gets each package that it needs before it starts: at once if it is new, and otherwise in its turn."""
+"""A member gets each package that it needs before it starts: immediately if it is new, and otherwise in its turn."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ import yaml
 from ansible.template import Templar, trust_as_template
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import plan
-from members import fresh, member
+from members import fresh, member, reason
 
 PLAYS = yaml.safe_load((Path(__file__).parents[5] / "playbooks/_programs.yml").read_text(encoding="utf-8"))
 FETCH_ONLY = PLAYS[0]["tasks"][0]["vars"]["_common_fetch_only"]
@@ -49,3 +49,9 @@ def test_a_new_member_gets_its_programs_at_once(monkeypatch, component):
 @pytest.mark.parametrize(("version", "when"), [("1.0-1", "at once"), ("0.9-1", "in its turn")])
 def test_a_new_member_whose_first_package_is_there_gets_the_rest(monkeypatch, component, version, when):
     assert follow_plan(monkeypatch, component, fresh(component, packages={"prog": version})) == ("new", [when])
+
+
+def test_a_package_that_several_daemons_need_is_named_once():
+    seen = member("zookeeper")
+    seen["wanted"]["programs"] += [{"name": "library"}] * 3
+    assert reason("zookeeper", a=seen) == "missing: library"
