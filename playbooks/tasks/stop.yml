@@ -8,4 +8,4 @@
     | reject('match', 'cluster-balancer') | reverse }}"
   when: item ~ '.service' in __there
   vars:
-    __there: "{{ ansible_facts | dict2items | selectattr('key', 'match', 'aurora_cluster_') | map(attribute='value.units') | flatten }}"
+    __there: "{{ ansible_facts | aurora.cluster._looks | dict2items | map(attribute='value.units') | flatten }}"

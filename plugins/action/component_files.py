@@ -10,6 +10,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look.certificates 
 from ansible_collections.aurora.cluster.plugins.module_utils._new_address import names_address
 from ansible_collections.aurora.cluster.plugins.plugin_utils._component import Component, Files, packed
 from ansible_collections.aurora.cluster.plugins.plugin_utils._component_action import ComponentAction
+from ansible_collections.aurora.cluster.plugins.plugin_utils._looks import select_looks
 
 AUTHORITY = f"{DIRECTORY}/ca.crt"
 
@@ -37,7 +38,7 @@ class ActionModule(ComponentAction):
         if component is None:
             return self._execute_module("aurora.cluster.component_files", options, task_vars=task_vars)
         fact = f"aurora_cluster_{component.about['component']}"
-        facts = {name: seen for name, seen in task_vars["ansible_facts"].items() if name == fact}
+        facts = {name: seen for name, seen in select_looks(task_vars["ansible_facts"]).items() if name == fact}
         if not facts:  # else a play has looked at it
             answer = self.look_at(component, {"others": options.get("others", {})}, task_vars)
             if answer.get("failed"):

@@ -12,6 +12,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._blockers import fi
 from ansible_collections.aurora.cluster.plugins.plugin_utils._component import Component
 from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Action
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
+from ansible_collections.aurora.cluster.plugins.plugin_utils._looks import MARK, name_command
 from ansible_collections.aurora.cluster.plugins.plugin_utils._role_variables import RoleVariables
 
 # The options that describe a component, and the variables of the role _common that hold them for all.
@@ -74,6 +75,8 @@ class ComponentAction(Action):
         if component:
             options = {**component.to_look_at(), **options}
         answer = self._execute_module("aurora.cluster.component_facts", options, task_vars=task_vars)
+        for seen in component_looks(answer):
+            seen[MARK] = name_command()
         if component:
             for seen in component_looks(answer):
                 seen["wanted"] = component.wanted()

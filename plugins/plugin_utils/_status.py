@@ -14,6 +14,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look.cluster_healt
 from ansible_collections.aurora.cluster.plugins.plugin_utils._backup import age
 from ansible_collections.aurora.cluster.plugins.plugin_utils._endpoints import cluster_name
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
+from ansible_collections.aurora.cluster.plugins.plugin_utils._looks import find_look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.difference import archive_version
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import cluster_plan
@@ -39,7 +40,7 @@ WAITING = {"PENDING": "pending", "THROTTLED": "delayed after a crash"}
 
 
 def _seen(hostvars: Mapping, host: str, component: str) -> dict:
-    return hostvars[host].get("ansible_facts", {}).get(f"aurora_cluster_{component}", {})
+    return find_look(hostvars[host], component)
 
 
 def _version(seen: dict) -> str:

@@ -11,6 +11,7 @@ from ansible.utils.display import Display
 from ansible_collections.aurora.cluster.plugins.module_utils import _renamed
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, DAEMONS, ENSEMBLES, SERVICES
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import has_observer
+from ansible_collections.aurora.cluster.plugins.plugin_utils._looks import find_look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure
 from ansible_collections.aurora.cluster.plugins.plugin_utils._role_defaults import default
 
@@ -72,7 +73,7 @@ def _observer_s_own_way(variables: Mapping[str, object]) -> bool:
 
 def _security(host: str, component: str, hostvars: Mapping) -> str:
     """Return a daemon's security level: from its deployed settings, or else from the inventory."""
-    settings = hostvars[host].get("ansible_facts", {}).get(f"aurora_cluster_{component}", {}).get("settings")
+    settings = find_look(hostvars[host], component).get("settings")
     if settings is None:
         return str(hostvars[host].get("aurora_cluster_security", "none"))
     return secure.read(settings.get("security", "")).level

@@ -92,7 +92,9 @@ def hosts_needing_exporter(hostvars: Any) -> list[str] | str:
 
 def hosts_to_verify(hostvars: Any, groups: Mapping[str, list[str]], components: list[str]) -> list[str] | str:
     """Return the machines whose units are checked at the end. A run without changes has seen the units when it made its plan."""
-    if any(raw(hostvars, host).get("__aurora_cluster_locks") is False for host in groups.get("aurora_cluster", [])):
+    machines = (raw(hostvars, host) for host in groups.get("aurora_cluster", []))
+    # The playbook plan takes no lock even if there is something to do, and verify may follow it in the same command.
+    if any(given.get("__aurora_cluster_locks") is False and not given.get(PLAN, {}).get("to_do") for given in machines):
         return "all:!all"
     everywhere = any(COMPONENTS[name].on_all_machines and groups.get(name) for name in components)
     hosts = [host for name in (COMPONENTS if everywhere else components) for host in groups.get(name, [])]

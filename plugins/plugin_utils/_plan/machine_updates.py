@@ -15,6 +15,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._components import 
 from ansible_collections.aurora.cluster.plugins.module_utils._computer import computer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._endpoints import agent_names
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
+from ansible_collections.aurora.cluster.plugins.plugin_utils._looks import select_looks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import machines
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import leads
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
@@ -26,12 +27,7 @@ LATE = timedelta(hours=6)  # a time that passed this recently means a late start
 
 def package_versions(facts: Mapping[str, Any]) -> dict[str, str]:
     """Return package -> the versions that the inventory allows, from the facts about a machine's components."""
-    programs = [
-        program
-        for name, seen in facts.items()
-        if name.startswith("aurora_cluster_")
-        for program in seen["wanted"]["programs"]
-    ]
+    programs = [program for seen in select_looks(facts).values() for program in seen["wanted"]["programs"]]
     return {program["name"]: program["version"] for program in programs if program.get("version")}
 
 

@@ -12,6 +12,7 @@ from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.module_utils._ownership import explain_conflict
+from ansible_collections.aurora.cluster.plugins.plugin_utils._looks import select_looks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import aligned, grouped
 
 Seen = Mapping[str, Any]
@@ -57,7 +58,8 @@ def name_their_packages(seen: Seen) -> str:
 
 
 def _list_looks(facts: Mapping[str, Any], components: Sequence[str]) -> dict[str, Seen]:
-    looks = {name: facts.get(f"aurora_cluster_{name}") or {} for name in components}
+    current = select_looks(facts)
+    looks = {name: current.get(f"aurora_cluster_{name}", {}) for name in components}
     return {name: seen for name, seen in looks.items() if seen.get("ownership")}
 
 

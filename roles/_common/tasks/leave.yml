@@ -1,7 +1,7 @@
 ---
 - name: "Gather facts about {{ _common_about.title }}"
   ansible.builtin.include_tasks: look.yml
-  when: _common_fact not in ansible_facts # else a play has
+  when: _common_fact not in ansible_facts | aurora.cluster._looks # else a play has
 
 - name: "Stop and disable {{ _common_about.title }}"
   ansible.builtin.import_tasks: _stop.yml

@@ -4,12 +4,12 @@
 # initialised: while no scheduler has any, the cluster never began.
 - name: Gather facts about the Aurora scheduler
   ansible.builtin.include_tasks: look.yml
-  when: "'aurora_cluster_aurora_scheduler' not in ansible_facts"
+  when: "'aurora_cluster_aurora_scheduler' not in ansible_facts | aurora.cluster._looks"
 
 - name: Initialise the replicated log of a new Aurora cluster
   when: not ansible_facts['aurora_cluster_aurora_scheduler'].state
   vars:
-    __aurora_scheduler_looks: "{{ groups['aurora_scheduler'] | map('extract', hostvars, 'ansible_facts')
+    __aurora_scheduler_looks: "{{ groups['aurora_scheduler'] | map('extract', hostvars, 'ansible_facts') | map('aurora.cluster._looks')
       | selectattr('aurora_cluster_aurora_scheduler', 'defined')
       | map(attribute='aurora_cluster_aurora_scheduler') }}"
     __aurora_scheduler_logs: "{{ __aurora_scheduler_looks | selectattr('state') | length }}"

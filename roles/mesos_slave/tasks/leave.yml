@@ -2,7 +2,7 @@
 # The agents of a batch are drained together, so that none of their tasks moves to one that is drained next.
 - name: Gather facts about the Mesos agent
   ansible.builtin.include_tasks: look.yml
-  when: "'aurora_cluster_mesos_slave' not in ansible_facts"
+  when: "'aurora_cluster_mesos_slave' not in ansible_facts | aurora.cluster._looks"
 
 - name: Drain the agents in this batch
   ansible.builtin.import_tasks: drain.yml
