@@ -39,6 +39,8 @@ class Cluster:
         self.home = self.machines.directory / "home"
         self.inventory = inventories.write(layout, self.home)
         self.environment = {"ANSIBLE_STRATEGY": layout.strategy, "ANSIBLE_DISPLAY_SKIPPED_HOSTS": "true"}
+        if layout.injection == "facts are no variables":
+            self.environment["ANSIBLE_INJECT_FACT_VARS"] = "false"
         if layout.facts == "fact cache":
             self.environment |= {
                 "ANSIBLE_CACHE_PLUGIN": "jsonfile",

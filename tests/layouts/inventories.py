@@ -33,6 +33,7 @@ class Layout(NamedTuple):
     localhost: str = "not listed"
     above: str = "no other group"
     facts: str = "no cache"
+    injection: str = "facts are variables"
     strategy: str = "linear"
     security: str = "none"
     state: str = "runs"
@@ -54,6 +55,7 @@ CHOICES = Layout(
     localhost=["not listed", "localhost listed"],
     above=["no other group", "a group above ours"],
     facts=["no cache", "fact cache"],
+    injection=["facts are variables", "facts are no variables"],
     strategy=["linear", "free"],
     security=["none", "authentication", "tls"],
     state=["runs", "first run"],

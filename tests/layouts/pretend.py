@@ -89,7 +89,7 @@ class Machines:
             ["ansible-playbook", "-i", inventory, *words],
             cwd=self.directory / "home",
             env={
-                **os.environ, "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"), "ANSIBLE_SSH_EXECUTABLE": str(self.directory / "stand_in.py"),
+                **os.environ, "ANSIBLE_CONFIG": str(HERE / "ansible.cfg"), "ANSIBLE_SSH_EXECUTABLE": str(self.directory / "stand_in.py"),
                 "ANSIBLE_SSH_TRANSFER_METHOD": "piped", "MACHINES": str(self.directory / "machines"), "HOME": str(self.directory / "home"),
                 "ANSIBLE_NOCOLOR": "1",
                 "ANSIBLE_STDOUT_CALLBACK": "ansible.builtin.default",  # whose form does not change

@@ -79,6 +79,7 @@ def test_playbook_works(cluster, playbook):
     if crashes(done.stdout + done.stderr) or not (free or ended):
         errors = said[max(said.find("[ERROR]"), 0) :][:1500]
         pytest.fail(f"aurora.cluster.{playbook} ended with {done.returncode}: {errors}{HELP}", pytrace=False)
+    assert "Could not match supplied host pattern" not in said, done.stderr
     if playbook == "site" and done.returncode == 0 and not first:
         again = cluster.play(playbook, run)
         assert (again.returncode, re.findall(r"changed=[1-9]", again.stdout)) == (0, []), again.stdout
