@@ -125,6 +125,6 @@ def test_backup_of_1_0_0_is_imported():
     found = saved.read(FORMER["backup"].encode())
     assert [(job.path, job.instances) for job in found.jobs] == [
         ("www-data/prod/done", [0]),
-        ("www-data/prod/paused", [0]),  # the update had killed instance 1
+        ("www-data/prod/paused", [0, 1]),  # the update had killed the task of instance 1
     ]
     assert (found.quotas, found.needed) == ({}, {"www-data": [{"numCpus": 0.1}, {"ramMb": 32}, {"diskMb": 16}]})

@@ -220,18 +220,23 @@ STRUCTURES = {
     # Of backups since 0.12. Until 0.13 amounts and ports have fields of their own, and until 0.19 both ways stand side by side.
     "SavedAssignedTask": "4 task SavedTaskConfig, 6 instanceId i32",
     "SavedCronJob": "3 jobConfiguration SavedJobConfiguration",
+    "SavedInstanceTaskConfig": "1 task SavedTaskConfig, 2 instances set Range",
     "SavedJobConfiguration": (
         "4 cronSchedule string, 5 cronCollisionPolicy CronCollisionPolicy, 6 taskConfig SavedTaskConfig, 7 owner "
         "Identity, 8 instanceCount i32, 9 key JobKey"
     ),
+    "SavedJobUpdate": "1 summary JobUpdateSummary, 2 instructions SavedJobUpdateInstructions",
+    "SavedJobUpdateDetails": "1 update SavedJobUpdate",
+    "SavedJobUpdateInstructions": "1 initialState set SavedInstanceTaskConfig, 2 desiredState SavedInstanceTaskConfig",
     "SavedQuota": "1 role string, 2 quota SavedResourceAggregate",
     "SavedResourceAggregate": "1 numCpus double, 2 ramMb i64, 3 diskMb i64, 4 resources set Resource",
     "SavedTask": "1 assignedTask SavedAssignedTask, 2 status ScheduleStatus",
     "SavedTaskConfig": f"{_TASK_CONFIG}, 8 numCpus double, 9 ramMb i64, 10 diskMb i64, 21 requestedPorts set string",
+    "SavedUpdate": "1 details SavedJobUpdateDetails",
     "SchedulerMetadata": "1 frameworkId string",
     "Snapshot": (
         "1 timestamp i64, 4 tasks set SavedTask, 5 cronJobs set SavedCronJob, 6 schedulerMetadata SchedulerMetadata, "
-        "8 quotaConfigurations set SavedQuota, 11 dbScript list string"
+        "8 quotaConfigurations set SavedQuota, 10 jobUpdateDetails set SavedUpdate, 11 dbScript list string"
     ),
     "StartJobUpdateResult": "1 key JobUpdateKey, 2 updateSummary JobUpdateSummary",
     "StartMaintenanceResult": "1 statuses set HostStatus",

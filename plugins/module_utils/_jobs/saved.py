@@ -17,6 +17,7 @@ import zlib
 from typing import NamedTuple
 
 from ansible_collections.aurora.cluster.plugins.module_utils._aurora_api import wire
+from ansible_collections.aurora.cluster.plugins.module_utils._jobs import updates
 from ansible_collections.aurora.cluster.plugins.module_utils._text_file import MARKS, decode
 
 # What a task is that is meant to run. One that is RESTARTING and the like is about to be replaced by another of the same kind.
@@ -104,7 +105,7 @@ def _unpacked(data: bytes) -> bytes:
 
 
 def _tables(data: bytes) -> dict:
-    """Return the fields of a Snapshot."""
+    """Return the fields of a Snapshot, and its unfinished `updates`."""
     if data[:1] == b"{":
         try:
             found = json.loads(data)
@@ -117,16 +118,20 @@ def _tables(data: bytes) -> dict:
                 {"role": role, "quota": {"resources": [{name: quota[name]} for name in AMOUNTS]}}
                 for role, quota in found.get("quotas", {}).items()
             ]
+            unfinished = updates.read_embedded(found.get("updates", {}), _fitting)
         except (AttributeError, LookupError, TypeError, ValueError, RecursionError) as error:
             raise NoBackup(f"{NONE} ({error!r})") from None
-        return {"tasks": tasks, "cronJobs": crons, "quotaConfigurations": quotas}
+        return {"tasks": tasks, "cronJobs": crons, "quotaConfigurations": quotas, "updates": unfinished}
     try:
         found = wire.unpack_structure("Snapshot", data)
     except wire.Malformed as error:
         raise NoBackup(f"{NONE} ({error})") from None
     if "timestamp" not in found:
         raise NoBackup(NONE)
-    return _current(found)
+    try:
+        return {**_current(found), "updates": updates.read_upstream(found.get("jobUpdateDetails", []), _resources)}
+    except KeyError as error:
+        raise NoBackup(f"{NONE} (the field {error} is missing)") from None
 
 
 def _resources(value: dict) -> dict:
@@ -184,18 +189,22 @@ def _frozen(value: object) -> object:
     return value
 
 
-def _job(path: str, tasks: list[dict], remarks: list[str]) -> Job:
-    """Return the job that these tasks are of, as most of them are."""
-    configs = {json.dumps(_frozen(task["task"])): task["task"] for task in tasks}
-    counts = collections.Counter(json.dumps(_frozen(task["task"])) for task in tasks)
-    usual = counts.most_common(1)[0][0]
-    others = sorted(task["instanceId"] for task in tasks if json.dumps(_frozen(task["task"])) != usual)
+def _is_same(one: dict, other: dict) -> bool:
+    return _frozen(one) == _frozen(other)
+
+
+def _job(path: str, configs: dict[int, dict], remarks: list[str]) -> Job:
+    """Return the job of these instances, with the configuration that most of them have."""
+    # The highest instance wins a tie, because an update reaches it last and a rollback first.
+    texts = {instance: json.dumps(_frozen(configs[instance])) for instance in sorted(configs, reverse=True)}
+    usual = collections.Counter(texts.values()).most_common(1)[0][0]
+    others = [instance for instance, text in texts.items() if text != usual]
     if others:
         remarks.append(
-            f"{path}: instances {', '.join(map(str, others))} had a different configuration from the rest, probably because an update was in progress. "
+            f"{path}: instances {updates.list_numbers(others)} had a different configuration from the rest, probably because an update was in progress. "
             "All instances will use the most common configuration. Start the update again."
         )
-    config, instances = configs[usual], sorted({task["instanceId"] for task in tasks})
+    config, instances = configs[min({*configs} - {*others})], sorted(configs)
     described = {"key": config["job"], "taskConfig": config, "instanceCount": instances[-1] + 1}
     return Job(path, {**described, "owner": config["owner"]} if config.get("owner") else described, instances)
 
@@ -221,13 +230,20 @@ def read(data: bytes) -> Saved:
     tables = _tables(data)
     crons = [row["jobConfiguration"] for row in tables.get("cronJobs", [])]
     jobs = [Job(path_of(cron["key"]), cron, [*range(cron["instanceCount"])]) for cron in crons]
-    scheduled, tasks = {job.path for job in jobs}, collections.defaultdict(list)
+    scheduled = {job.path for job in jobs}
+    configs: dict[str, dict[int, dict]] = collections.defaultdict(dict)  # job -> instance -> configuration
     for task in tables.get("tasks", []):
         path = path_of(task["assignedTask"]["task"]["job"])
         if task["status"] in WANTED and path not in scheduled:  # a cron job's tasks come back at its time
-            tasks[path].append(task["assignedTask"])
-    for path, assigned in tasks.items():
-        job = _job(path, assigned, remarks)
+            configs[path][task["assignedTask"]["instanceId"]] = task["assignedTask"]["task"]
+    for update in tables["updates"]:
+        path = path_of(update.key)
+        remarks.append(f"{path}: {updates.complete_job(update, configs[path], _is_same)}")
+    for path, by_instance in configs.items():
+        if not by_instance:
+            remarks.append(f"{path}: skipped. The unfinished update was removing the job's last instances.")
+            continue
+        job = _job(path, by_instance, remarks)
         if job.gaps and not job.service:
             remarks.append(
                 f"{path}: skipped. The job is not a service and only instances {', '.join(map(str, job.instances))} were still active; Aurora "
@@ -239,6 +255,11 @@ def read(data: bytes) -> Saved:
         remarks.append(
             "This backup contains no quotas because the scheduler's -snapshot_hydrate_stores option excluded them. Look them up with "
             "`aurora quota get` on the old cluster and set them with `aurora-admin set_quota`."
+        )
+    if "jobUpdateDetails" not in tables and "dbScript" in tables:
+        remarks.append(
+            "This backup contains no updates because the scheduler's -snapshot_hydrate_stores option excluded them. An instance that an update "
+            "was replacing at that moment is missing. Compare the numbers of tasks with the old cluster."
         )
     quotas = {row["role"]: row["quota"]["resources"] for row in tables.get("quotaConfigurations", [])}
     unlimited = [job for job in jobs if data[:1] == b"{" and job.description["key"]["role"] not in quotas]

@@ -227,3 +227,30 @@ def test_an_embedded_scheduler_before_0_3_is_asked_in_its_own_way(monkeypatch):
     monkeypatch.setattr(fetch, "fetch", answer)
     assert not leader.ask("one", 8081, "performBackup", {})
     assert asked == ["/api", "/apibeta/performBackup"]
+
+
+def update(status: str, old: dict | None, new: dict | None) -> dict:
+    """Of instances 0 and 1 of the job web."""
+    both = [{"first": 0, "last": 1}]
+    instructions = {"initialState": [{"task": old, "instances": both}] if old else []}
+    instructions["desiredState"] = new and {"task": new, "instances": both}
+    summary = {"key": {"job": config("web")["job"], "id": "u"}, "state": {"status": status}}
+    return {"details": {"update": {"summary": summary, "instructions": instructions}}}
+
+
+@pytest.mark.parametrize("status", wire.ENUMERATIONS["JobUpdateStatus"])
+def test_an_instance_between_two_tasks_comes_while_its_update_is_unfinished(status):
+    """With the configuration that it had, here in the form of 0.12."""
+    old = config("web", resources=[], numCpus=0.5, ramMb=64, diskMb=8)
+    found = backup(task(0, old, "KILLING"), jobUpdateDetails=[update(status, old, config("web"))])
+    if status.startswith(("ROLL_", "ROLLING")):
+        [job] = found.jobs
+        assert (job.instances, job.description["taskConfig"]["resources"][0]) == ([0, 1], {"numCpus": 0.5})
+        assert "Instances 0, 1 were between two tasks" in found.remarks[0]
+    else:
+        assert (found.jobs, found.remarks) == ([], [])
+
+
+def test_a_job_whose_first_update_is_rolled_back_is_named():
+    found = backup(jobUpdateDetails=[update("ROLLING_BACK", None, config("web"))])
+    assert (found.jobs, found.remarks[-1].startswith("www-data/prod/web: skipped.")) == ([], True)

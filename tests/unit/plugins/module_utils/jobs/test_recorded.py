@@ -133,6 +133,7 @@ def test_quotas_that_only_a_database_script_has_are_told():
     found = saved.read(gzip.decompress((HERE / "scheduler-backup-0.18-not-hydrated.gz").read_bytes()))
     assert ([job.path for job in found.jobs][-1], found.quotas) == ("www-data/prod/web", {})
     assert found.remarks[0].startswith("This backup contains no quotas")
+    assert found.remarks[1].startswith("This backup contains no updates")
 
 
 @pytest.mark.parametrize("form", ["tar", "gztar", "bztar", "xztar", "zip"])
