@@ -109,7 +109,7 @@ def test_update_goes_on_under_another_leader(cluster, run, leaders):
 
 def test_update_to_what_does_not_run_is_rolled_back(cluster, run):
     code, out, err = cluster.aurora("update", "start", "--wait", KEY, run.write("exit 7"))
-    assert (code, "is ROLLED_BACK: instance 0 " in err) == (4, True), out + err
+    assert (code, "is ROLLED_BACK\nInstance " in err) == (4, True), out + err
     until("all run again", lambda: sorted(running(cluster)) == [0, 1, 2])
     assert "not change instances: [0-2]" in run("job", "diff", KEY, run.write("sleep 301"))
 

@@ -72,11 +72,43 @@ def test_update_that_fails_goes_back(run, world):
     run.write(seconds=61, instances=4)
     world.fate = lambda task: "TASK_FAILED" if "61" in str(task["assignedTask"]["task"]) else "TASK_RUNNING"
     code, out, err = run("update", "start", "--wait", KEY, "jobs.aurora")
-    assert (code, "is ROLLED_BACK: instance 0 and 1 more failed: " in err) == (4, True), err
+    assert (code, "is ROLLED_BACK\nInstance " in err) == (4, True), err
     assert out.endswith("Current state ROLLING_FORWARD\nCurrent state ROLLING_BACK\nCurrent state ROLLED_BACK\n")
     world.turns()
     after = {t["assignedTask"]["instanceId"]: t["assignedTask"]["task"] for t in world.scheduler.tasks("RUNNING")}
     assert after == before
+
+
+UPSTREAM_EVENT = "Latest failure: instance 0 exited."
+
+
+@pytest.mark.parametrize(
+    ("event", "old_reason", "first_line"),
+    [
+        (None, None, "is ROLLED_BACK"),
+        (UPSTREAM_EVENT, None, f"is ROLLED_BACK: {UPSTREAM_EVENT}"),
+        (None, "No database", "is FAILED"),
+        (None, "No disk", "is FAILED: instance 0 failed: No disk. See"),
+    ],
+)
+def test_each_reason_of_a_failed_update_is_printed_once(run, world, monkeypatch, event, old_reason, first_line):
+    run.write(instances=1)
+    ok(run("job", "create", "--wait-until=RUNNING", KEY, "jobs.aurora"))
+    run.write(seconds=61, instances=1)
+    if event:
+        monkeypatch.setattr("aurora.scheduler.updates.explain_failures", lambda *_arguments: event)
+    update = world.scheduler.update
+
+    def fail_with_reason(status):
+        task = world.scheduler.store.tasks[status["task_id"]["value"]]
+        reason = "No database" if "sleep 61" in str(task["assignedTask"]["task"]) else old_reason
+        fails = reason and task["status"] == "ASSIGNED"
+        update({**status, "state": "TASK_FAILED", "message": reason} if fails else status)
+
+    monkeypatch.setattr(world.scheduler, "update", fail_with_reason)
+    _code, out, err = run("update", "start", "--wait", KEY, "jobs.aurora")
+    assert err.partition("Update ")[2].partition(" ")[2].partition("\n")[0].partition(" `")[0] == first_line
+    assert [(out + err).count(reason) for reason in ("No database", old_reason or "No database")] == [1, 1]
 
 
 def test_update_pauses_resumes_and_aborts(run, world):

@@ -22,3 +22,10 @@ def summarize_reason(task: dict[str, Any]) -> str:
     if limit is None:
         return f"Out of memory: {line}"
     return f"Out of memory: the task needed more than the job's limit of {limit} MB"
+
+
+def word_update_failure(task: dict[str, Any]) -> str:
+    """Return the embedded scheduler's words for a task that has failed an update. The client finds them in the update's events."""
+    ended = "its processes have ended" if task["status"] == "FINISHED" else ""
+    reason = ended or summarize_reason(task).rstrip(". ") or "no reason was reported"
+    return f"failed: {reason:.400}. See"

@@ -10,7 +10,7 @@ import time
 import uuid
 from typing import Any
 
-from ..common.reasons import summarize_reason
+from ..common.reasons import word_update_failure
 from ..common.states import ACTIVE, TERMINAL
 from .configs import groups, same
 from .tasks import CONFIG, KEY, MESSAGE, Refused, Updating, check_shape, job_of, path_of
@@ -56,10 +56,8 @@ def explain_failures(failures: list[Fields], cluster: str) -> str:
     own = [task for task in failures if task["assignedTask"]["instanceId"] == instance]
     last = max(own, key=lambda task: task["taskEvents"][-1]["timestamp"])
     who = f"instance {instance} and {len(more)} more" if more else f"instance {instance}"
-    ended = "its processes have ended" if last["status"] == "FINISHED" else ""
-    reason = ended or summarize_reason(last).rstrip(". ") or "no reason was reported"
     command = f"aurora task logs --previous --stderr {cluster}/{path_of(job_of(last))}/{instance}"
-    return f"{who} failed: {reason:.400}. See `{command}`"
+    return f"{who} {word_update_failure(last)} `{command}`"
 
 
 def progress(tasks, target, update, age):

@@ -4,7 +4,7 @@
 import functools
 import textwrap
 
-from ...common.reasons import summarize_reason
+from ...common.reasons import summarize_reason, word_update_failure
 from ..exit_codes import Exit
 from ..log_files import Log
 from ..observers import Observer
@@ -47,11 +47,22 @@ def read_errors(command: Command, task: Task) -> list[str]:
     return paragraphs or ["The task wrote nothing to its standard error."]
 
 
-def explain(command: Command, tasks: list[Task]) -> list[str]:
-    """Return the lines about failed tasks. The first task of each instance counts, and the very first shows its output."""
+def pick_first(tasks: list[Task]) -> dict[int, Task]:
     by_instance: dict[int, Task] = {}
     for task in tasks:
         by_instance.setdefault(instance_of(task), task)
+    return by_instance
+
+
+def drop_repeats(messages: list[str], tasks: list[Task]) -> list[str]:
+    """Return the messages of an update's events, without those whose reason explain prints for these tasks."""
+    printed = [word_update_failure(task) for task in pick_first(tasks).values()][:MOST_INSTANCES]
+    return [message for message in messages if not any(words in message for words in printed)]
+
+
+def explain(command: Command, tasks: list[Task]) -> list[str]:
+    """Return the lines about failed tasks. The first task of each instance counts, and the very first shows its output."""
+    by_instance = pick_first(tasks)
     lines = [describe_failure(task) for task in [*by_instance.values()][:MOST_INSTANCES]]
     if others := [*by_instance][MOST_INSTANCES:]:
         lines.append(f"Instances {spans(others)} failed too.")

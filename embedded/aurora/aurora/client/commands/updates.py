@@ -18,6 +18,7 @@ from ..job_files import same
 from . import failures
 from .command import Command, Task, created, has_been, last_event, moment, parse, spans
 from .jobs import json_of
+from .terminal import make_safe
 
 ENDS = {"ROLLED_FORWARD": 0, "ROLLED_BACK": FAILED, "ABORTED": FAILED, "FAILED": UNKNOWN, "ERROR": UNKNOWN}
 BLOCKED = ("ROLL_FORWARD_AWAITING_PULSE", "ROLL_BACK_AWAITING_PULSE")
@@ -204,10 +205,12 @@ def follow(command: Command, key: dict[str, Any], wanted: str = "ROLLED_FORWARD"
         command.report(command.tasks(statuses=["PENDING"]))
     if shown != wanted:
         update = details(command, key)
-        reasons = [event["message"] for event in update["updateEvents"] if event.get("message")]
+        failed = find_failures(command, update)
+        messages = [event["message"] for event in update["updateEvents"] if event.get("message")]
+        reasons = failures.drop_repeats(messages, failed)
         code = FAILED if wanted == "ROLLED_BACK" and shown == "ROLLED_FORWARD" else ENDS[shown] or FAILED
-        why = f": {'; '.join(reasons)}" if reasons else ""
-        causes = failures.explain(command, find_failures(command, update))
+        why = make_safe(f": {'; '.join(reasons)}") if reasons else ""
+        causes = failures.explain(command, failed)
         raise Exit(code, "\n".join([f"Update {key['id']} is {shown}{why}", *causes]))
 
 
