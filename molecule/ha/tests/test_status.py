@@ -34,7 +34,7 @@ def test_a_member_that_is_missing_is_named_and_the_archive_tells_of_it_without_s
     assert re.search(planned, status.said), status.said
 
     assert (collected.status, set(collected.changed.values()) - {0}) == (0, {1}), collected.said
-    [archive] = tmp_path.iterdir()
+    [archive] = tmp_path.glob("[!.]*")  # beside it is the rule that keeps it out of git
     with tarfile.open(archive) as tar:
         files = {name.partition("/")[2]: tar.extractfile(name).read().decode() for name in tar.getnames()}
     assert [name for name, text in files.items() if "xyzzy" in text] == []
