@@ -74,6 +74,14 @@
         path: "{{ directory }}"
         state: directory
 
+    - name: Keep the settings out of git
+      ansible.builtin.lineinfile:
+        path: "{{ directory }}/.gitignore"
+        line: "{{ item }}"
+        create: true
+        mode: "0644"
+      loop: ["/.gitignore", "/{{ certificate }}", "/{{ devtools_cluster_name }}.json"]
+
     - name: Write the cluster's settings
       ansible.builtin.copy:
         content: "{{ [entry] | to_nice_json }}\n"
@@ -91,5 +99,6 @@
     - name: Show the directory
       aurora.cluster.show:
         lines:
-          - The settings are in {{ directory }}. Copy its files to ~/.aurora/clusters.d on the user's computer.
+          - The settings are in {{ directory }}. Copy its files to ~/.aurora/clusters.d on the user's computer.{{
+            ' They contain the password, so send them privately.' if _common_secured else '' }}
       when: not ansible_check_mode
