@@ -31,6 +31,8 @@
   tasks:
     - name: Acquire the lock
       ansible.builtin.import_tasks: tasks/lock.yml
+      vars:
+        __needs_secrets: false # it changes nothing in the cluster
       when: not ansible_check_mode
 
 - name: Back up the cluster

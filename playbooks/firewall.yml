@@ -10,6 +10,12 @@
   any_errors_fatal: true
   become: true
   tasks:
+    - name: Check the controller's secrets
+      ansible.builtin.include_role:
+        name: aurora.cluster._common
+        tasks_from: check_secrets
+      tags: [always]
+
     - name: Configure the firewall
       ansible.builtin.include_role:
         name: aurora.cluster.firewall

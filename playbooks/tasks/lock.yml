@@ -1,6 +1,14 @@
 ---
 # Keeps other runs from changing the cluster until this one ends (unlock.yml). The cluster's first machine decides, whatever --limit leaves out:
 # between two runs that begin at the same moment, and between two of other machines each. The others are told too, for the day when the first is dead.
+#
+# With `__needs_secrets: false`, a playbook also works for a controller without them.
+- name: Check the controller's secrets
+  ansible.builtin.include_role:
+    name: aurora.cluster._common
+    tasks_from: check_secrets
+  when: __aurora_cluster_witnesses is undefined and __needs_secrets | default(true)
+
 - name: Acquire the cluster lock
   aurora.cluster.cluster_lock:
     state: held

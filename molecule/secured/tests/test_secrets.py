@@ -47,5 +47,6 @@ def test_a_secured_cluster_is_not_opened_in_passing():
 def test_another_set_of_passwords_is_refused(tmp_path):
     run = CLUSTER.play("site.yml", variables={"aurora_cluster_secrets_directory": str(tmp_path)})
     assert run.status != 0
-    assert f"{tmp_path} (aurora_cluster_secrets_directory) belong to a different cluster" in run.words, run.said
+    assert f"{tmp_path} (aurora_cluster_secrets_directory) lacks the passwords" in run.words, run.said
+    assert ([*tmp_path.iterdir()], run.changes) == ([], {})
     assert (HERE / ".secrets/agent").read_text().strip() == SECRETS["agent"]

@@ -8,7 +8,8 @@ import fnmatch
 import os
 from collections.abc import Callable, Iterable
 
-from ansible_collections.aurora.cluster.plugins.module_utils._apt.calls import COMPLETE, Apt, Failed, Offer
+from ansible_collections.aurora.cluster.plugins.module_utils._apt.calls import Apt, Failed, Offer
+from ansible_collections.aurora.cluster.plugins.module_utils._apt.status import COMPLETE
 from ansible_collections.aurora.cluster.plugins.module_utils._listening import read
 from ansible_collections.aurora.cluster.plugins.module_utils._updates import simulation
 

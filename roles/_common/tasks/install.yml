@@ -5,6 +5,10 @@
     msg: "{{ ansible_version.full | aurora.cluster._core_problem }}"
   when: ansible_version.full | aurora.cluster._core_problem is string
 
+- name: Check the controller's secrets
+  ansible.builtin.include_tasks: check_secrets.yml
+  when: __aurora_cluster_witnesses is undefined
+
 # One check skips a machine that has the wanted version. With _common_fetch_only, a machine with another version only downloads the
 # files: its daemons keep running, and the installation follows when they are restarted.
 - name: "Install the archive, or configure the package source: {{ _common_component }}"

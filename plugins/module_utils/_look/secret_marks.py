@@ -1,0 +1,41 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Tell with which secrets a machine was deployed, without knowing or showing a secret."""
+
+from __future__ import annotations
+
+import contextlib
+import glob
+import re
+import ssl
+from typing import Any
+
+from ansible_collections.aurora.cluster.plugins.module_utils._ownership import read_text
+
+# roles/_common/templates/environment.j2 writes the mark into these files.
+SETTINGS = {
+    "zookeeper": "/etc/default/zookeeper-cluster",
+    "mesos_master": "/etc/default/mesos-master-cluster",
+    "aurora_scheduler": "/etc/default/aurora-scheduler-cluster",
+    "mesos_slave": "/etc/default/mesos-agent-cluster",
+}
+BALANCER_CERTIFICATES = "/etc/aurora-cluster/cluster-balancer-*.pem"
+
+
+def find_issuer(text: str) -> str:
+    """Return the name of the generated authority that signed the first certificate in a text, or "" for any other authority."""
+    first = re.search(f"{ssl.PEM_HEADER}.*?{ssl.PEM_FOOTER}", text, re.DOTALL)
+    with contextlib.suppress(ValueError):
+        if first and (name := re.search(rb"aurora\.cluster CA [0-9a-f]{8}", ssl.PEM_cert_to_DER_cert(first[0]))):
+            return name[0].decode()
+    return ""
+
+
+def read_marks() -> dict[str, Any]:
+    """Return `marks`, component -> its mark, and `issuers`, a balancer's certificate -> the generated authority that signed it."""
+    marks = {}
+    for component, path in SETTINGS.items():
+        if mark := re.search(r"^# Security: (.*?)\s*$", read_text(path), re.MULTILINE):
+            marks[component] = mark[1]
+    issuers = {path: find_issuer(read_text(path)) for path in sorted(glob.glob(BALANCER_CERTIFICATES))}
+    return {"marks": marks, "issuers": {path: name for path, name in issuers.items() if name}}

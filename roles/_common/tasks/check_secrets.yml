@@ -1,0 +1,21 @@
+---
+# Runs before the first change of a playbook or role. The registered result says that it has run.
+- name: Ask other machines which secrets the cluster has
+  aurora.cluster.machine_info:
+  delegate_to: "{{ __witness }}"
+  delegate_facts: true
+  loop: "{{ hostvars | aurora.cluster._secret_witnesses(groups, _common_secrets_source) }}"
+  loop_control: {loop_var: __witness}
+  register: __aurora_cluster_witnesses
+  become: true
+  run_once: true
+  tags: [always]
+
+- name: Refuse a controller that does not have the cluster's secrets
+  ansible.builtin.fail:
+    msg: Nothing has been changed. {{ __other_secrets }}
+  vars:
+    __other_secrets: "{{ hostvars | aurora.cluster._compare_secrets(groups, _common_secrets_source, __aurora_cluster_witnesses.results | default([])) }}"
+  when: __other_secrets | length > 0
+  run_once: true
+  tags: [always]

@@ -1,0 +1,100 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A controller with other secrets, or with none, changes nothing. `make test` runs one case of each way to the check."""
+
+from __future__ import annotations
+
+import json
+import re
+import shutil
+import subprocess
+
+import pytest
+import yaml
+from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import Secrets
+from layouts.cluster import crashes
+from layouts.inventories import Layout
+from layouts.runs import RUNS, Run
+
+LAYOUT = Layout("some together", security="tls")
+pytestmark = [
+    pytest.mark.xdist_group(str(LAYOUT)),
+    pytest.mark.parametrize("cluster", [LAYOUT], indirect=True, ids=str),
+]
+REFUSAL = "Nothing has been changed. This controller does not have the secrets that are deployed on one: "
+# docs/production.md gives the reasons. The last three remove or replace the secrets, so they do not run here.
+UNCHECKED = {"audit", "backup", "client_settings", "collect", "hello_world", "hosts", "status", "verify"}
+LEFT_OUT = {"backup_schedule", "build", "bundle", "hosts_controller", "packages", "hosts_absent", "rotate", "reset"}
+# These end earlier on this cluster, or never reach a machine.
+OTHER_ERROR = {"destroy", "drill", "import_jobs", "jobs", "provision"}
+
+
+@pytest.fixture
+def deployed(cluster):
+    if not (cluster.home / ".secrets").exists():
+        done = cluster.play("site", Run())
+        assert done.returncode == 0, done.stdout[-3000:] + done.stderr
+    shutil.rmtree(cluster.home / "second", ignore_errors=True)
+    return cluster
+
+
+def use_second_directory(cluster, generated=False):
+    if generated:
+        store = Secrets(str(cluster.home / "second"))
+        store.identity()
+        store.authority()
+    return "-e", f"aurora_cluster_secrets_directory={cluster.home}/second"
+
+
+def check_refusal(done):
+    assert REFUSAL in " ".join(done.stdout.split()), done.stdout[-3000:] + done.stderr
+    assert (done.returncode != 0, re.findall(r"changed=[1-9]", done.stdout), crashes(done.stdout)) == (True, [], [])
+
+
+def test_a_controller_without_secrets_generates_none(deployed):
+    done = deployed.play("monitoring", Run(), *use_second_directory(deployed))
+    check_refusal(done)
+    assert f"{deployed.home}/second (aurora_cluster_secrets_directory) lacks the passwords" in done.stdout
+    assert not (deployed.home / "second").exists()
+
+
+def test_limit_and_tags_do_not_hide_the_ensembles(deployed):
+    options = ("--limit", "two", "--tags", "devtools", "--skip-tags", "preflight")
+    check_refusal(deployed.play("site", Run(), *options, *use_second_directory(deployed, generated=True)))
+
+
+def test_a_role_in_a_users_playbook_checks_too(deployed):
+    own = deployed.home / "own.yml"
+    role = {"role": "aurora.cluster.devtools", "tags": ["tools"]}
+    own.write_text(yaml.safe_dump([{"hosts": "two", "gather_facts": False, "roles": [role]}]))
+    options = ("--tags", "tools", *use_second_directory(deployed, generated=True))
+    check_refusal(deployed.machines.play(deployed.inventory, own, *options))
+
+
+def test_what_has_a_secret_stays_out_of_git(deployed):
+    done = deployed.play("backup", Run("aurora.cluster.client_settings -e client_settings_login=operator"))
+    assert done.returncode == 0, done.stdout[-3000:] + done.stderr
+    assert json.loads((deployed.home / "client-settings/operator/example.json").read_text())[0]["password"]
+    assert [*deployed.home.glob("backups/*/manifest.json")]
+    subprocess.run(["git", "init", "--quiet"], cwd=deployed.home, check=True)
+    status = ["git", "status", "--short", ".secrets", "backups", "client-settings"]
+    assert subprocess.check_output(status, cwd=deployed.home, text=True) == ""
+
+
+@pytest.mark.operation
+@pytest.mark.parametrize("playbook", [name for name in RUNS if name not in LEFT_OUT])
+def test_no_playbook_changes_a_machine(deployed, playbook):
+    def read_machines():
+        listing = "find /etc /root -type f ! -path '/root/.ansible/*' ! -path '/etc/ssl/*' -exec md5sum {} + | sort"
+        ssh = [deployed.machines.directory / "stand_in.py", "-o", "User=root"]
+        environment = {"MACHINES": str(deployed.machines.directory / "machines")}
+        hosts = deployed.addresses.values()
+        return [subprocess.check_output([*ssh, host, listing], env=environment, text=True) for host in hosts]
+
+    if playbook == "restore":
+        deployed.play("backup", Run())
+    before = read_machines()
+    assert all("/etc/aurora-cluster/credentials.json" in listing for listing in before)
+    done = deployed.play(playbook, RUNS[playbook], *use_second_directory(deployed, generated=True))
+    assert read_machines() == before
+    if playbook not in UNCHECKED | OTHER_ERROR:
+        check_refusal(done)
