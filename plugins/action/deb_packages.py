@@ -16,16 +16,15 @@ from pathlib import Path
 from ansible import constants
 from ansible.errors import AnsibleActionFail
 from ansible.utils.hashing import checksum, checksum_s
+from ansible_collections.aurora.cluster.plugins.module_utils._apt.status import QUERY, list_versions
 from ansible_collections.aurora.cluster.plugins.module_utils._debs import OPTIONS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Action
 from ansible_collections.aurora.cluster.plugins.plugin_utils._output import progress
 
-# A package that is there, held or not.
-PRESENT = ("ii", "hi")
-# What is wrong with the machine, whatever has the packages.
+# What apt and dpkg say if the machine is at fault, whatever has the packages. For its own refusals, the module returns `remedy`.
 ON_THE_MACHINE = re.compile(
     r"\bdpkg(-\w+)?: |/dpkg\b|dpkg was interrupted|No space left|enough free space|Read-only file system|Could not get lock|Unable to (acquire|lock)"
-    r"|is on hold|Held packages were changed|^A pin in "
+    r"|Held packages were changed"
 )
 # A file that dpkg does not let a package have, because another one has it.
 SHARED_FILE = re.compile(
@@ -36,13 +35,9 @@ SHARED_FILE = re.compile(
 def lacking(packages: list[str], shown: str) -> tuple[list[str], bool]:
     """Return those of the wanted packages that are not there, and whether the first of all is, in whatever version.
 
-    `shown` has a line of name, state and version for each package that dpkg-query knows.
+    `shown` is the output of QUERY.
     """
-    versions = {}
-    for line in shown.splitlines():
-        name, state, version = [*line.split(), "", "", ""][:3]  # sudo's password prompt leaves an empty line
-        if state in PRESENT:
-            versions[name] = version
+    versions = list_versions(shown)
     wanted = [package.partition("=")[::2] for package in packages]
     missing = [
         (name, version)
@@ -113,13 +108,13 @@ class ActionModule(Action):
         result = super().run(tmp, task_vars)
         _checked, given = self.validate_argument_spec(OPTIONS)
         if not given["packages"]:
-            if given["update"] and not self._task.check_mode:
-                self._module("aurora.cluster.deb_packages", {"packages": [], "update": True}, task_vars)
+            if (given["update"] or given["source"]) and not self._task.check_mode:
+                arguments = {name: given[name] for name in ("packages", "update", "source")}
+                self._module("aurora.cluster.deb_packages", arguments, task_vars)
             return {**result, "changed": given["update"], "lacking": []}
         names = shlex.join(package.partition("=")[0] for package in given["packages"])
-        shown = self._shell(
-            f"dpkg-query --show --showformat='${{Package}} ${{db:Status-Abbrev}} ${{Version}}\\n' {names} 2>/dev/null || [ $? = 1 ]"
-        )  # 1: there is one that dpkg has never heard of
+        # 1: there is one that dpkg has never heard of
+        shown = self._shell(f"{shlex.join(QUERY)} {names} 2>/dev/null || [ $? = 1 ]")
         missing, runs = lacking(given["packages"], shown)
         result.update(changed=bool(missing), lacking=missing)
         if not missing:

@@ -22,6 +22,7 @@ OPTIONS = {
     "bring": {"type": "path"},
     "path": {"type": "path", "default": "/var/lib/aurora-cluster/packages"},
     "update": {"type": "bool", "default": False},
+    "source": {"type": "path"},
     "masked": {"type": "list", "elements": "str", "default": []},
     "fetch_only": {"type": "bool", "default": False},
     "deployed": {"type": "bool", "default": False},

@@ -3,7 +3,8 @@
 """Tell what the collection installed on this machine. Nothing else may be overwritten or removed.
 
 The record is a directory. packages/NAME is a file for each package that the collection installed. components/NAME lists the files of a
-component, and stays while the component's data stays. Releases up to 0.4 kept no record, so their work is recognized by its content.
+component, and stays while the component's data stays. installing-PID is the log of an installation that has not ended.
+Releases up to 0.4 kept no record, so their work is recognized by its content.
 """
 
 from __future__ import annotations
@@ -14,9 +15,11 @@ import hashlib
 import json
 import os
 import re
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 
+from ansible_collections.aurora.cluster.plugins.module_utils._apt.status import ABSENT, REMOVED, parse_status
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
+from ansible_collections.aurora.cluster.plugins.module_utils._durable import write_file
 
 RECORD = "/var/lib/aurora-cluster-installed"
 UNITS = "/etc/systemd/system"
@@ -25,6 +28,7 @@ HIDDEN_UNITS = ("/usr/local/lib/systemd/system", "/usr/lib/systemd/system", "/li
 RUNNING_UNITS = "/run/systemd/units"
 DPKG_STATUS = "/var/lib/dpkg/status"
 HEADER = re.compile(r"# Written by Ansible(?: for (?P<unit>\S+))?; a change by hand is undone by the next run")
+HAD_SETTINGS = "had settings"
 ARCHIVE_MARK = ".aurora-cluster-archive"
 # Release 0.4 recorded only this package, in this file.
 NODE_EXPORTER, NODE_EXPORTER_MARK = "prometheus-node-exporter", "/var/lib/aurora-cluster-node-exporter"
@@ -55,12 +59,12 @@ def read_text(path: str, size: int = -1) -> str:
 
 def read_installed_packages(with_removed: bool = False) -> dict[str, dict[str, str]]:
     """Return package -> configuration file -> the MD5 that the file has in the package. with_removed: include packages that were not purged."""
-    found, absent = {}, "not-installed" if with_removed else "config-files|not-installed"
-    for stanza in read_text(DPKG_STATUS).split("\n\n"):
-        name = re.search(r"^Package: (\S+)", stanza, re.MULTILINE)
-        if name and not re.search(rf"^Status: .* ({absent})$", stanza, re.MULTILINE):
-            found[name[1]] = dict(re.findall(r"^ (/.*) ([0-9a-f]{32})\b", stanza, re.MULTILINE))
-    return found
+    known = parse_status(read_text(DPKG_STATUS))
+    return {
+        name: package.configuration
+        for name, package in known.items()
+        if package.has_files or (with_removed and package.state == REMOVED)
+    }
 
 
 def find_edited(files: dict[str, str]) -> list[str]:
@@ -73,8 +77,21 @@ def find_edited(files: dict[str, str]) -> list[str]:
     return found
 
 
+def find_unrecorded_packages() -> dict[str, str]:
+    """Return name -> line of the record, for the packages that dpkg has unpacked for a run that was killed or has not ended."""
+    found = {}
+    for path in glob.glob(f"{RECORD}/installing-*"):
+        text = read_text(path)
+        states = dict(re.findall(r"^status: ([^\s:]+)(?::\S+)?: ([a-z-]+)$", text, re.MULTILINE))
+        for name, line in re.findall(r"^wanted: (\S+) ?(.*)$", text, re.MULTILINE):
+            if states.get(name, ABSENT) not in (ABSENT, REMOVED):
+                found[name] = line
+    return found
+
+
 def list_recorded_packages() -> list[str]:
     names = [os.path.basename(path) for path in glob.glob(f"{RECORD}/packages/*")]
+    names += find_unrecorded_packages()
     return sorted({*names, *([NODE_EXPORTER] if os.path.exists(NODE_EXPORTER_MARK) else [])})
 
 
@@ -90,22 +107,34 @@ def write_record(name: str, lines: Iterable[str] = ()) -> None:
     if os.path.exists(path) and read_text(path) == text:
         return
     os.makedirs(os.path.dirname(path), exist_ok=True)
-    new = f"{RECORD}/.new-{os.getpid()}"
-    with open(new, "w", encoding="utf-8", errors="surrogateescape") as stream:
-        stream.write(text)
-    os.replace(new, path)
+    write_file(path, text, 0o644)
 
 
-def record_packages(names: Iterable[str]) -> None:
-    """Record the packages that are about to be installed. A package that is there in another version keeps its owner."""
-    left_behind = read_installed_packages(with_removed=True)
-    for name in {*names} - {*read_installed_packages(), *list_recorded_packages()}:
-        write_record(f"packages/{name}", ["had settings"] if name in left_behind else [])
+def record_package(name: str, line: str = "") -> None:
+    write_record(f"packages/{name}", [line] if line else [])
+
+
+@contextlib.contextmanager
+def record_installation(names: Iterable[str]) -> Iterator[str]:
+    """Record the packages that the block installs, also if it fails. A package that is there in another version keeps its owner.
+
+    Yields the path of a log for dpkg. If the run is killed, the log tells our packages from those that the user installs later.
+    """
+    forget_removed_packages()
+    left_behind, log = read_installed_packages(with_removed=True), f"installing-{os.getpid()}"
+    new = {name: HAD_SETTINGS if name in left_behind else "" for name in {*names} - {*read_installed_packages()}}
+    write_record(log, [f"wanted: {name} {line}" for name, line in new.items()])
+    try:
+        yield f"{RECORD}/{log}"
+    finally:
+        for name in new.keys() & read_installed_packages().keys():
+            record_package(name, new[name])
+        os.unlink(f"{RECORD}/{log}")
 
 
 def had_settings(name: str) -> bool:
     """Return whether the configuration and data of a package are older than its installation, so that they may be the user's."""
-    return "had settings" in read_text(f"{RECORD}/packages/{name}")
+    return HAD_SETTINGS in read_text(f"{RECORD}/packages/{name}") + find_unrecorded_packages().get(name, "")
 
 
 def has_other_data(name: str) -> bool:
@@ -115,6 +144,11 @@ def has_other_data(name: str) -> bool:
 
 def forget_removed_packages() -> None:
     """Drop the packages that are not installed from the record, because the user may install them later."""
+    for name, line in find_unrecorded_packages().items():
+        record_package(name, line)
+    for log in glob.glob(f"{RECORD}/installing-*"):
+        if not os.path.exists(f"/proc/{log.rpartition('-')[2]}"):  # its run was killed
+            os.unlink(log)
     for name in {*list_recorded_packages()} - {*find_our_packages()}:
         for path in (f"{RECORD}/packages/{name}", *([NODE_EXPORTER_MARK] if name == NODE_EXPORTER else [])):
             with contextlib.suppress(FileNotFoundError):
@@ -278,7 +312,7 @@ class Ownership:
         """Record the files that are still there, and the files that are about to be written."""
         if self.by_earlier_release:
             for name in self._find_earlier_packages():
-                write_record(f"packages/{name}")
+                record_package(name)
         self.recorded = sorted({*filter(self.owns, [*self.recorded, *self.files]), *writing})
         write_record(f"components/{self.component}", self.recorded)
         self.by_earlier_release, self.deployed = False, True

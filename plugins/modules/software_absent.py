@@ -61,7 +61,12 @@ import platform
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils import _ownership
 from ansible_collections.aurora.cluster.plugins.module_utils._apt.calls import Apt, Failed
-from ansible_collections.aurora.cluster.plugins.module_utils._apt.packages import find_kept, list_present, remove
+from ansible_collections.aurora.cluster.plugins.module_utils._apt.packages import (
+    ON_HOLD,
+    find_kept,
+    list_present,
+    remove,
+)
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 
 
@@ -96,7 +101,7 @@ def main() -> None:
     except Failed as error:
         module.fail_json(msg=f"Cannot remove {', '.join(names)}: {error}")
     for name, reason in kept.items():
-        remedy = f". To remove it, run `apt-mark unhold {name}` and `apt remove {name}`." if "on hold" in reason else ""
+        remedy = f". To remove it, run `apt-mark unhold {name}` and `apt remove {name}`." if reason == ON_HOLD else ""
         module.warn(f"{platform.node()}: the package {name} stays because {reason}{remedy}")
     module.exit_json(changed=bool(removed), removed=removed, kept=kept)
 

@@ -19,6 +19,7 @@ import ssl
 import tempfile
 from collections.abc import Callable, Mapping
 
+from ansible_collections.aurora.cluster.plugins.module_utils._durable import write_file
 from ansible_collections.aurora.cluster.plugins.plugin_utils import _certificates
 from ansible_collections.aurora.cluster.plugins.plugin_utils._certificates import pem
 
@@ -94,9 +95,7 @@ class Secrets:
             yield
 
     def _write(self, name: str, text: str) -> None:
-        with open(self.path(f".{name}.new"), "w", encoding="utf-8", opener=_private) as stream:
-            stream.write(text)
-        os.replace(self.path(f".{name}.new"), self.path(name))
+        write_file(self.path(name), text)
 
     def _kept(self, name: str, make: Callable[[], str]) -> str:
         if (found := self.read(name)) is None:

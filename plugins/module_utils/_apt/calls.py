@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
 from ansible_collections.aurora.cluster.plugins.module_utils._apt.errors import explain_failure
+from ansible_collections.aurora.cluster.plugins.module_utils._apt.status import COMPLETE, QUERY, Package, parse_status
 from ansible_collections.aurora.cluster.plugins.module_utils._listening import read
 from ansible_collections.aurora.cluster.plugins.module_utils._logins import remove_logins
 
@@ -46,13 +47,20 @@ ACCEPT_RENAMED = "If you expect this change, run `apt-get update --allow-release
 FRONTEND_LOCK = "/var/lib/dpkg/lock-frontend"
 POLICY = "/usr/sbin/policy-rc.d"
 NO_STARTS = "#!/bin/sh\n# aurora.cluster is installing packages.\nexit 101\n"
-COMPLETE = {"installed", "config-files", "not-installed"}  # states of a package that is not installed in part
 # In the table of `apt-cache policy`: " *** 1.0 500" is a version with its priority, and the lines below it are its sources.
 VERSION = re.compile(r"^ (?:\*\*\*|   ) (\S+) (-?\d+).*\n((?: {6,}.*\n?)*)", re.MULTILINE)
 
 
 class Failed(Exception):
     """A command failed, or must not run. The text says why."""
+
+
+class Locked(Failed):
+    """Another process has held a lock for too long."""
+
+
+class Forbidden(Failed):
+    """A hold or a pin of the machine forbids the change, so another source would not help."""
 
 
 class Offer(NamedTuple):
@@ -119,7 +127,8 @@ class Apt:
         if locked or (status and not may_fail):
             command = " ".join(word for word in words if not word.startswith("--option"))
             waited = f" after waiting {PATIENCE} s for another process" if locked else ""
-            raise Failed(remove_logins(f"`{command}` failed{waited}: {explain_failure(output, errors)}"))
+            kind = Locked if locked else Failed
+            raise kind(remove_logins(f"`{command}` failed{waited}: {explain_failure(output, errors)}"))
         return output
 
     def get(self, *words: str, may_fail: bool = False) -> str:
@@ -133,13 +142,18 @@ class Apt:
         except Failed as error:
             if RENAMED.search(str(error)):
                 raise Failed(f"{str(error).rstrip('.')}. {ACCEPT_RENAMED}") from error
-            if not strict or "for another process" in str(error):  # an installation adds a remedy of its own
+            if not strict or isinstance(error, Locked):  # an installation adds a remedy of its own
                 raise
             raise Failed(f"{str(error).rstrip('.')}. {BAD_SOURCE}") from error
 
-    def refresh_source(self, source: str) -> None:
+    def refresh_source(self, source: str, strict: bool = False) -> None:
         """Update the lists of one file of sources, and keep all other lists."""
-        only = ("Dir::Etc::SourceParts=-", "APT::Get::List-Cleanup=0", f"Dir::Etc::SourceList={source}")
+        only: tuple[str, ...] = (
+            "Dir::Etc::SourceParts=-",
+            "APT::Get::List-Cleanup=0",
+            f"Dir::Etc::SourceList={source}",
+        )
+        only += ("APT::Update::Error-Mode=any",) if strict else ()
         self.get("update", *(f"--option={option}" for option in only))
 
     def find_offers(self, names: list[str]) -> dict[str, Offer]:
@@ -164,13 +178,13 @@ class Apt:
         """Return the packages that are on hold."""
         return self.call("apt-mark", "showhold").split()
 
+    def list_packages(self) -> dict[str, Package]:
+        """Return the packages that dpkg knows."""
+        return parse_status(self.call(*QUERY))
+
     def list_states(self) -> dict[str, str]:
         """Return package -> its state for dpkg, such as installed or config-files."""
-        output = self.call("dpkg-query", "--show", "--showformat=${Package} ${db:Status-Status}\\n")
-        rows = sorted(
-            map(str.split, output.splitlines()), key=lambda row: (row[1] not in COMPLETE, row[1] == "installed")
-        )
-        return {row[0]: row[1] for row in rows}  # of several architectures, the last in this order counts
+        return {name: package.state for name, package in self.list_packages().items()}
 
     def is_interrupted(self) -> bool:
         """Return whether packages are installed only in part."""

@@ -5,13 +5,22 @@
 from __future__ import annotations
 
 import fnmatch
-import re
+import shlex
 
-from ansible_collections.aurora.cluster.plugins.module_utils._apt.calls import Apt, Failed, Offer, prevent_starts
+from ansible_collections.aurora.cluster.plugins.module_utils._apt.calls import (
+    Apt,
+    Failed,
+    Forbidden,
+    Offer,
+    prevent_starts,
+)
+from ansible_collections.aurora.cluster.plugins.module_utils._apt.status import REMOVED
 from ansible_collections.aurora.cluster.plugins.module_utils._look.look import packages as find_installed
 from ansible_collections.aurora.cluster.plugins.module_utils._ownership import find_our_packages
+from ansible_collections.aurora.cluster.plugins.module_utils._updates.simulation import list_removed
 
 INSTALL = ("install", "--assume-yes", "--no-install-recommends", "--allow-downgrades")
+ON_HOLD = "it is on hold"  # a reason of find_kept
 TARGET_RELEASE = 990  # only a pin gives a version a higher priority
 
 
@@ -23,11 +32,6 @@ class Needed(Failed):
         self.others = others
 
 
-def list_removed(simulated: str) -> list[str]:
-    """Return the packages that a simulation of apt-get removes."""
-    return re.findall(r"^(?:Remv|Purg) (\S+)", simulated, re.MULTILINE)
-
-
 def choose_version(name: str, pattern: str, offer: Offer | None) -> str:
     """Return NAME=VERSION with the matching version that the machine prefers. apt-get itself ignores pins when it is given a version."""
     matching = [version for version in (offer.priorities if offer else ()) if fnmatch.fnmatchcase(version, pattern)]
@@ -37,7 +41,7 @@ def choose_version(name: str, pattern: str, offer: Offer | None) -> str:
     if offer.priorities[best] < 0 or (
         best != offer.candidate and offer.priorities.get(offer.candidate, 0) > TARGET_RELEASE
     ):
-        raise Failed(
+        raise Forbidden(
             f"A pin in /etc/apt/preferences or /etc/apt/preferences.d forbids {name} {best}; see `apt-cache policy {name}`"
         )
     return f"{name}={best}"
@@ -53,7 +57,7 @@ def choose_missing(apt: Apt, packages: list[str]) -> list[str]:
         if name not in installed or not fnmatch.fnmatchcase(installed[name], pattern or "*")
     }
     if held := sorted({*missing} & {*apt.list_holds()}):
-        raise Failed(f"{', '.join(held)} is on hold; to allow the change, run `apt-mark unhold {' '.join(held)}`")
+        raise Forbidden(f"{', '.join(held)} is on hold; to allow the change, run `apt-mark unhold {' '.join(held)}`")
     offers = apt.find_offers([name for name, pattern in missing.items() if pattern])
     return [choose_version(name, pattern, offers.get(name)) if pattern else name for name, pattern in missing.items()]
 
@@ -73,7 +77,7 @@ def make_way(apt: Apt, packages: list[str], replaces: list[str]) -> None:
     if others := sorted({*list_removed(simulated)} - {*replaced}):
         raise Needed(replaced, others)
     if held := sorted({*replaced} & {*apt.list_holds()}):
-        raise Failed(f"{', '.join(held)} is on hold; to allow its removal, run `apt-mark unhold {' '.join(held)}`")
+        raise Forbidden(f"{', '.join(held)} is on hold; to allow its removal, run `apt-mark unhold {' '.join(held)}`")
     apt.call("dpkg", "--remove", "--force-depends", *replaced)
 
 
@@ -86,33 +90,37 @@ def check_removals(apt: Apt, chosen: list[str]) -> None:
         )
 
 
-def install(apt: Apt, packages: list[str]) -> None:
-    """Install packages. A package must not start a daemon that is not configured yet, nor restart a daemon outside its turn."""
+def install(apt: Apt, packages: list[str], log: str = "") -> None:
+    """Install packages. A package must not start a daemon that is not configured yet, nor restart a daemon outside its turn.
+
+    log: a file to which dpkg appends each state that it gives a package.
+    """
+    logging = [f"--option=Dpkg::Options::=--status-logger=cat >>{shlex.quote(log)}"] if log else []
     there = find_installed(apt.run, [package.partition("=")[0] for package in packages])
     chosen = choose_missing(apt, packages)
     with prevent_starts():
         try:
-            apt.get(*INSTALL, "--no-remove", *chosen)
+            apt.get(*logging, *INSTALL, "--no-remove", *chosen)
         except Failed as error:
             if "remove is disabled" not in str(error):
                 raise
             check_removals(apt, chosen)
-            apt.get(*INSTALL, *chosen)
+            apt.get(*logging, *INSTALL, *chosen)
     if there:  # so that `apt-get autoremove` keeps them
         apt.call("apt-mark", "manual", *there)
 
 
 def list_present(apt: Apt, names: list[str], purge: bool = False) -> list[str]:
     """Return the packages of which a removal has anything to remove."""
-    states = apt.list_states()
-    gone = ("not-installed",) if purge else ("not-installed", "config-files")
-    return [name for name in dict.fromkeys(names) if states.get(name, "not-installed") not in gone]
+    known = apt.list_packages()
+    present = {name for name, package in known.items() if package.has_files or (purge and package.state == REMOVED)}
+    return [name for name in dict.fromkeys(names) if name in present]
 
 
 def find_kept(apt: Apt, names: list[str]) -> dict[str, str]:
     """Return package -> why it must stay: it is on hold, or a package that stays needs it. Changes nothing."""
     present, holds = list_present(apt, names), apt.list_holds()
-    kept = {name: "it is on hold" for name in present if name in holds}
+    kept = {name: ON_HOLD for name in present if name in holds}
     leaving = [name for name in present if name not in kept]
 
     def list_others(*removed: str) -> list[str]:

@@ -9,6 +9,7 @@ import json
 import os
 from typing import Any
 
+from ansible_collections.aurora.cluster.plugins.module_utils._durable import write_file
 from ansible_collections.aurora.cluster.plugins.module_utils._listening import read
 
 PATH = "/var/lib/aurora-cluster/update.json"
@@ -32,11 +33,7 @@ def read_note() -> dict[str, Any]:
 def write_note(**changes: Any) -> None:
     """Change values of the note, or create it."""
     os.makedirs(os.path.dirname(PATH), mode=0o755, exist_ok=True)
-    with open(f"{PATH}.new", "w", encoding="utf-8") as stream:
-        json.dump({**NEW, **read_note(), **changes}, stream)
-        stream.flush()
-        os.fsync(stream.fileno())
-    os.replace(f"{PATH}.new", PATH)
+    write_file(PATH, json.dumps({**NEW, **read_note(), **changes}), 0o644)
 
 
 def remove_note() -> None:

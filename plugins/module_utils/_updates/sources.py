@@ -8,6 +8,9 @@ import glob
 import os
 import re
 import shutil
+import stat
+
+from ansible_collections.aurora.cluster.plugins.module_utils._durable import write_file
 
 PARTS = "etc/apt/sources.list.d/"
 FILES = ("etc/apt/sources.list", f"{PARTS}*.list", f"{PARTS}*.sources")
@@ -29,12 +32,7 @@ def _read(path: str) -> str:
 def _write(path: str, text: str) -> None:
     """Replace the content of a file in one step. A link stays a link."""
     target = os.path.realpath(path)
-    temporary = f"{target}.aurora-cluster"
-    if os.path.exists(target):
-        shutil.copy2(target, temporary)
-    with open(temporary, "w", encoding="utf-8", errors="surrogateescape", newline="") as stream:
-        stream.write(text)
-    os.replace(temporary, target)
+    write_file(target, text, stat.S_IMODE(os.stat(target).st_mode) if os.path.exists(target) else 0o644)
 
 
 def find_files(release: str, root: str = "/") -> list[str]:

@@ -8,7 +8,6 @@ import contextlib
 import shutil
 
 from ansible_collections.aurora.cluster.plugins.module_utils._apt.calls import Failed
-from ansible_collections.aurora.cluster.plugins.module_utils._apt.packages import list_removed
 from ansible_collections.aurora.cluster.plugins.module_utils._computer import computer
 from ansible_collections.aurora.cluster.plugins.module_utils._updates import reasons, release, room, simulation, sources
 from ansible_collections.aurora.cluster.plugins.module_utils._updates.note import read_note, remove_note, write_note
@@ -50,7 +49,7 @@ def switch_sources(upgrade: Upgrade, codename: str) -> None:
 def choose(upgrade: Upgrade, codename: str) -> str:
     """Return what apt-get would do, unless that is harmful or only a part of a release."""
     said = upgrade.simulate()
-    if lost := [name for name in list_removed(said) if name in upgrade.versions]:
+    if lost := [name for name in simulation.list_removed(said) if name in upgrade.versions]:
         refuse(f"The updates would remove {', '.join(lost)}, which the cluster needs.")
     if codename and (held := simulation.held(said)):
         refuse(f"The upgrade to {codename} would keep back {explain_kept_back(upgrade, held)}")

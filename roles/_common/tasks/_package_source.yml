@@ -74,6 +74,24 @@
             lines: ["{{ inventory_hostname }}: your {{ _common_source_file.source }} is used for {{ _common_url }}, and left unchanged."]
           when: _common_repository is skipped
 
+        # Otherwise, apt would take the package from another source.
+        - name: Check the repository
+          block:
+            - name: Read the repository's lists
+              aurora.cluster.deb_packages:
+                packages: []
+                source: "{{ _common_repository.dest | default(_common_source_file.source) }}"
+          rescue:
+            - name: Remove the new repository again
+              ansible.builtin.deb822_repository:
+                name: "{{ _common_name }}"
+                state: absent
+              when: _common_source_file.content is undefined
+
+            - name: Fail because the repository cannot be read
+              ansible.builtin.fail:
+                msg: "{{ ansible_failed_result.msg }}"
+
     # apt resolves what it needs before it changes anything, which dpkg does not.
     - name: Use a single package file
       when:

@@ -34,7 +34,8 @@ TAKEN = """dpkg: error processing archive mesos.deb (--unpack):
     ],
 )
 def test_the_remedy_is_for_the_cause(tmp_path, source, cause, remedy):
-    said = install(tmp_path, "echo 'mesos ii  1'", f"cat <<'END'\n{TAKEN}\nEND\nexit 100", source)
+    query = r"printf 'Package: mesos\nStatus: install ok installed\nVersion: 1\n'"
+    said = install(tmp_path, query, f"cat <<'END'\n{TAKEN}\nEND\nexit 100", source)
     last = said.partition("Report the installation failure: mesos")[2]
     assert cause in last, said
     assert remedy in last

@@ -25,7 +25,7 @@ SBIN = re.compile(
     r"(?<![\w/.-])(nft|runuser|sysctl|useradd|usermod|groupadd|ldconfig|nginx|reboot|shutdown|iptables)(?![\w.-])"
 )
 CALLS = re.compile(
-    r"os\.(unlink|remove|replace|rename)|shutil\.(rmtree|move|copy\w*)|packages\.remove|.*\.(atomic_move|unlink|write_text|write_bytes)"
+    r"os\.(unlink|remove|replace|rename)|shutil\.(rmtree|move|copy\w*)|packages\.remove|write_file|.*\.(atomic_move|unlink|write_text|write_bytes)"
 )
 
 TEMPORARY = "a temporary directory that the run has created"
@@ -43,7 +43,7 @@ TASKS = {
     "roles/_common/tasks/_archive_link.yml": (2, ARCHIVE),
     "roles/_common/tasks/_fetch.yml": (2, "the download directory"),
     "roles/_common/tasks/_package_source.yml": (
-        4,
+        5,
         "the package directory, and files named after the inventory's repository",
     ),
     "roles/_common/tasks/_put_aside.yml": (1, STATE),
@@ -71,6 +71,7 @@ TASKS = {
 CODE = {
     "module_utils/_apt/calls.py": "its own policy-rc.d during one call; the user's file is restored",
     "module_utils/_data_directories.py": STATE,
+    "module_utils/_durable.py": "its callers are listed here",
     "module_utils/_hosts/write.py": "a marked block in the hosts file",
     "module_utils/_ownership.py": "the record",
     "module_utils/_updates/note.py": NAMED,

@@ -17,7 +17,13 @@ from ansible_collections.aurora.cluster.plugins.action.deb_packages import (
 )
 from ansible_collections.aurora.cluster.plugins.module_utils._apt.errors import explain_failure
 
-SHOWN = "mesos ii  1.11.0-3\nopenjdk-17-jre-headless hi  17.0.9\nnginx rc  1.22.1\nvirtual-thing un \n"
+KNOWN = [
+    ("mesos", "install ok installed", "1.11.0-3"),
+    ("openjdk-17-jre-headless", "hold ok installed", "17.0.9"),
+    ("nginx", "deinstall ok config-files", "1.22.1"),
+    ("virtual-thing", "unknown ok not-installed", ""),
+]
+SHOWN = "".join(f"Package: {name}\nStatus: {status}\nVersion: {version}\n\n" for name, status, version in KNOWN)
 
 
 @pytest.mark.parametrize(
@@ -136,7 +142,7 @@ def test_two_packages_with_the_same_file_are_named_with_the_command():
         ("E: Version '9.9.9' for 'mesos' was not found", True),
         ("No package matching 'mesos' is available", True),
         ("mesos : Depends: libsvn1 but it is not installable", True),
-        ("mesos is on hold; to allow the change, run `apt-mark unhold mesos`", False),
+        ("E: Held packages were changed and -y was used without --allow-change-held-packages.", False),
         ("E: You don't have enough free space in /var/cache/apt/archives/.", False),
         ("E: dpkg was interrupted, you must manually run 'dpkg --configure -a' to correct the problem.", False),
         ("E: Could not get lock /var/lib/dpkg/lock-frontend. It is held by process 12 (apt)", False),

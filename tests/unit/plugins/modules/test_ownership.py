@@ -137,14 +137,14 @@ def test_check_mode_records_nothing(machine):
 def test_a_package_is_ours_if_it_was_not_there_before(machine, there_before):
     if there_before:
         machine.install("prometheus")
-    _ownership.record_packages(["prometheus"])
-    machine.install("prometheus")
+    with _ownership.record_installation(["prometheus"]):
+        machine.install("prometheus")
     machine.write()
     assert machine.look()["their_packages" if there_before else "packages"] == ["prometheus"]
 
 
 def test_a_package_that_the_user_installs_after_a_removal_is_theirs(machine):
-    _ownership.record_packages(["prometheus"])
+    _ownership.record_package("prometheus")
     machine.call(state="absent", paths=[])
     machine.install("prometheus")
     assert machine.look()["their_packages"] == ["prometheus"]
@@ -201,7 +201,7 @@ def test_only_our_archives_and_directories_are_removed(machine):
 
 @pytest.mark.parametrize("reason", ["on hold", "needed by mytool"])
 def test_the_plan_of_a_removal_shows_a_package_that_must_stay(machine, reason):
-    _ownership.record_packages(["prometheus"])
+    _ownership.record_package("prometheus")
     (machine.root / "status").write_text("Package: prometheus\nStatus: hold ok installed\n")
     facts = {"aurora_cluster_cluster_monitoring": {"ownership": machine.look(), "directories": [], "state": False}}
     variables = {"ansible_facts": facts, ownership.REMOVAL: {"kept": {"prometheus": f"it is {reason}"}}}

@@ -11,7 +11,8 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look import look
 
 def test_a_held_package_is_there():
     """dpkg says "hold ok installed" of it; status alone counts."""
-    said = "mesos installed 1.11.0-3\nthermos config-files 0.21\n"
+    said = "Package: mesos\nStatus: hold ok installed\nVersion: 1.11.0-3\n\n"
+    said += "Package: thermos\nStatus: deinstall ok config-files\nVersion: 0.21\n\n"
     assert look.packages(lambda _command: (1, said, "no package aurora"), ["mesos", "thermos", "aurora"]) == {
         "mesos": "1.11.0-3"
     }

@@ -3,8 +3,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.aurora.cluster.plugins.module_utils._apt.packages import list_removed
 from ansible_collections.aurora.cluster.plugins.module_utils._updates import simulation
+from ansible_collections.aurora.cluster.plugins.module_utils._updates.simulation import list_removed
 
 SAID = """Reading package lists...
 The following packages have been kept back:
