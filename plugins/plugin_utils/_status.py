@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import datetime
+import os
 from collections import Counter
 from collections.abc import Mapping
 
@@ -12,6 +13,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._components import 
 from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import LEADING
 from ansible_collections.aurora.cluster.plugins.module_utils._look.cluster_health import AMOUNTS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._backup import age
+from ansible_collections.aurora.cluster.plugins.plugin_utils._backup_timer import read_timer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._endpoints import cluster_name
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._looks import find_look
@@ -307,11 +309,15 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
     tables = [table for table in tables if table[2]]
     # The page shows everything, the terminal what fits.
     short = {"Machines": _few_machines(tables[0][2]) if hosts else [], "Agents": _few_agents(state)}
+    timer = read_timer(cluster_name(groups, hostvars))
+    backups = sorted([*backups, *(timer.backups if timer else [])], key=os.path.basename)
     facts = [
         ("Tasks", _tasks(groups, state)),
         *_list_idle(state),
         ("Last backup", f"{age(backups[-1])} old, {backups[-1]}" if backups else "none on the controller"),
     ]
+    if timer:
+        facts.append(("Backup timer", timer.problem or f"runs {timer.schedule}"))
     if empty := [name for name, route in routes.items() if route["instances"] == []]:
         facts.append(("Routes", f"no healthy instance, so requests get status 503: {', '.join(empty)}"))
     if deployed := certificates(groups, hostvars):
@@ -348,11 +354,14 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
     if disks:
         advice.insert(0, "Free up or repair these disks first. Until then, aurora.cluster.site refuses to run.")
     said = verdict(cluster_name(groups, hostvars), problems, advice)
+    if timer and timer.problem:
+        said.append(f"The scheduled backup has a problem: {timer.problem}")
     text = [line for title, head, rows in tables for line in [*aligned([head, *short.get(title, rows)]), ""]]
     return {
         **_by_name(groups, hostvars, rows, state),
         "routes": routes,
         "certificates": deployed,
+        "backup_problem": timer.problem if timer else "",
         "advice": advice,
         "problems": problems,
         "tables": tables,
