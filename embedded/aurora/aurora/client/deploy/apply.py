@@ -11,6 +11,7 @@ import time
 from pathlib import Path
 from typing import Any
 
+from ...common.reasons import summarize_reason
 from ...common.states import TERMINAL
 from ..client import Api, words
 from ..commands.command import ACTIVE, instance_of, last_event, spans
@@ -45,7 +46,7 @@ def find_failure(tasks: list[Plain], since: int, service: bool = False) -> Plain
 
 
 def describe_failure(task: Plain) -> str:
-    host, why = task["assignedTask"].get("slaveHost"), last_event(task).get("message") or "no reason given"
+    host, why = task["assignedTask"].get("slaveHost"), summarize_reason(task) or "no reason given"
     return f"instance {instance_of(task)} {task['status']}{f' on {host}' if host else ''}: {why}"
 
 
@@ -57,9 +58,7 @@ def join_reasons(*reasons: str) -> str:
 def trouble(tasks: dict[int, Plain]) -> str:
     """Return what keeps the instances from running."""
     bad = {i: task for i, task in tasks.items() if task["status"] not in ("RUNNING", *TERMINAL)}
-    said = {
-        f"instance {i} is {t['status']}: {last_event(t).get('message') or 'no reason given'}" for i, t in bad.items()
-    }
+    said = {f"instance {i} is {t['status']}: {summarize_reason(t) or 'no reason given'}" for i, t in bad.items()}
     return "; ".join(sorted(said)[:3])
 
 
