@@ -14,6 +14,7 @@ from typing import NamedTuple
 from ansible_collections.aurora.cluster.plugins.module_utils._ownership import UNITS, read_text
 from ansible_collections.aurora.cluster.plugins.plugin_utils._backup import cluster_backups
 
+DIRECTORY = "backup_directory"  # in the unit's command, where backup_schedule has put the value that it read
 GRACE = timedelta(hours=1)  # for the backup to finish
 
 
@@ -40,7 +41,7 @@ def _read_directory(service: str) -> str:
         return ""
     try:
         option = json.loads(word[0].replace("%%", "%").replace("$$", "$"))
-        return str(json.loads(option.partition("=")[2])["backup_directory"])
+        return str(json.loads(option.partition("=")[2])[DIRECTORY])
     except (ValueError, KeyError, TypeError):
         return ""
 

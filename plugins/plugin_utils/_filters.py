@@ -18,6 +18,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils import (
     _client_settings,
     _component,
     _core_version,
+    _deployed_secrets,
     _directories,
     _drain_settings,
     _drill,
@@ -53,7 +54,6 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import (
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import (
     asked,
     cluster_problems,
-    deployed_secrets,
     machine_problems,
     option_problems,
 )
@@ -136,8 +136,8 @@ class FilterModule(Filters):
             "security_change": plan.security_change,
             "machine_directories": asked.machine_directories,
             "cluster_problems": cluster_problems.cluster_problems,
-            "_compare_secrets": deployed_secrets.compare_secrets,
-            "_secret_witnesses": deployed_secrets.list_witnesses,
+            "_compare_secrets": _deployed_secrets.compare_secrets,
+            "_secret_witnesses": _deployed_secrets.list_witnesses,
             "machine_problems": machine_problems.machine_problems,
             "_build_machine_problems": machine_problems.find_build_machine_problems,
             "_machines_without_address": machine_problems.machines_without_address,

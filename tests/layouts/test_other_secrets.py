@@ -98,3 +98,12 @@ def test_no_playbook_changes_a_machine(deployed, playbook):
     assert read_machines() == before
     if playbook not in UNCHECKED | OTHER_ERROR:
         check_refusal(done)
+
+
+@pytest.mark.operation
+def test_after_rotate_the_old_secrets_are_refused(deployed):
+    shutil.copytree(deployed.home / ".secrets", deployed.home / "second")
+    assert deployed.play("rotate", Run()).returncode == 0
+    again = deployed.play("site", Run())
+    assert (again.returncode, re.findall(r"changed=[1-9]", again.stdout)) == (0, []), again.stdout
+    check_refusal(deployed.play("devtools", Run(), *use_second_directory(deployed)))

@@ -10,14 +10,13 @@ import re
 import ssl
 from typing import Any
 
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.module_utils._ownership import read_text
 
 # roles/_common/templates/environment.j2 writes the mark into these files.
 SETTINGS = {
-    "zookeeper": "/etc/default/zookeeper-cluster",
-    "mesos_master": "/etc/default/mesos-master-cluster",
-    "aurora_scheduler": "/etc/default/aurora-scheduler-cluster",
-    "mesos_slave": "/etc/default/mesos-agent-cluster",
+    name: f"/etc/default/{COMPONENTS[name].units[0].removesuffix('.service')}-cluster"
+    for name in (*ENSEMBLES, "mesos_slave")
 }
 BALANCER_CERTIFICATES = "/etc/aurora-cluster/cluster-balancer-*.pem"
 

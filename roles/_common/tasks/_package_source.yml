@@ -90,7 +90,7 @@
 
             - name: Fail because the repository cannot be read
               ansible.builtin.fail:
-                msg: "{{ ansible_failed_result.msg }}"
+                msg: "{{ ansible_failed_result.msg | trim('.') }}"
 
     # apt resolves what it needs before it changes anything, which dpkg does not.
     - name: Use a single package file
