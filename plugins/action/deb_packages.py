@@ -113,7 +113,7 @@ class ActionModule(Action):
                 self._module("aurora.cluster.deb_packages", arguments, task_vars)
             return {**result, "changed": given["update"], "lacking": []}
         names = shlex.join(package.partition("=")[0] for package in given["packages"])
-        # 1: there is one that dpkg has never heard of
+        # Status 1 means that dpkg does not know a package.
         shown = self._shell(f"{shlex.join(QUERY)} {names} 2>/dev/null || [ $? = 1 ]")
         missing, runs = lacking(given["packages"], shown)
         result.update(changed=bool(missing), lacking=missing)

@@ -78,7 +78,7 @@ def find_edited(files: dict[str, str]) -> list[str]:
 
 
 def find_unrecorded_packages() -> dict[str, str]:
-    """Return name -> line of the record, for the packages that dpkg has unpacked for a run that was killed or has not ended."""
+    """Return name -> line of the record. dpkg has unpacked these packages in a run that was killed or has not ended."""
     found = {}
     for path in glob.glob(f"{RECORD}/installing-*"):
         text = read_text(path)
@@ -118,7 +118,7 @@ def record_package(name: str, line: str = "") -> None:
 def record_installation(names: Iterable[str]) -> Iterator[str]:
     """Record the packages that the block installs, also if it fails. A package that is there in another version keeps its owner.
 
-    Yields the path of a log for dpkg. If the run is killed, the log tells our packages from those that the user installs later.
+    Yields the path of a log for dpkg. If the run is killed, the log separates our packages from packages that the user installs later.
     """
     forget_removed_packages()
     left_behind, log = read_installed_packages(with_removed=True), f"installing-{os.getpid()}"
