@@ -14,6 +14,8 @@
       ansible.builtin.include_role:
         name: aurora.cluster._common
         tasks_from: check_secrets
+      vars:
+        _common_check_once: true
       tags: [always]
 
     - name: Configure the firewall

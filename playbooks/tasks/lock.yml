@@ -7,6 +7,8 @@
   ansible.builtin.include_role:
     name: aurora.cluster._common
     tasks_from: check_secrets
+  vars:
+    _common_check_once: true
   when: __aurora_cluster_witnesses is undefined and __needs_secrets | default(true)
 
 - name: Acquire the cluster lock

@@ -65,9 +65,11 @@ def test_limit_and_tags_do_not_hide_the_ensembles(deployed):
 def test_a_role_in_a_users_playbook_checks_too(deployed):
     own = deployed.home / "own.yml"
     role = {"role": "aurora.cluster.devtools", "tags": ["tools"]}
-    own.write_text(yaml.safe_dump([{"hosts": "two", "gather_facts": False, "roles": [role]}]))
+    own.write_text(yaml.safe_dump([{"hosts": "two", "gather_facts": False, "strategy": "free", "roles": [role]}]))
     options = ("--tags", "tools", *use_second_directory(deployed, generated=True))
-    check_refusal(deployed.machines.play(deployed.inventory, own, *options))
+    done = deployed.machines.play(deployed.inventory, own, *options)
+    check_refusal(done)
+    assert "run_once" not in done.stderr
 
 
 def test_what_has_a_secret_stays_out_of_git(deployed):

@@ -1,5 +1,6 @@
 ---
 # Runs before the first change of a playbook or role. The registered result says that it has run.
+# A role may run with the free strategy, which has no run_once. So only a linear play sets _common_check_once.
 - name: Ask other machines which secrets the cluster has
   aurora.cluster.machine_info:
   delegate_to: "{{ __witness }}"
@@ -8,7 +9,7 @@
   loop_control: {loop_var: __witness}
   register: __aurora_cluster_witnesses
   become: true
-  run_once: true
+  run_once: "{{ _common_check_once | default(false) }}"
   tags: [always]
 
 - name: Refuse a controller that does not have the cluster's secrets
@@ -17,5 +18,5 @@
   vars:
     __other_secrets: "{{ hostvars | aurora.cluster._compare_secrets(groups, _common_secrets_source, __aurora_cluster_witnesses.results | default([])) }}"
   when: __other_secrets | length > 0
-  run_once: true
+  run_once: "{{ _common_check_once | default(false) }}"
   tags: [always]
