@@ -3,6 +3,8 @@
   ansible.builtin.command:
     argv: [printenv, SSH_CONNECTION]
   become: false # root's environment does not have it
+  vars:
+    ansible_become: false # an inventory's value would overrule the keyword
   register: __firewall_connection
   changed_when: false
   failed_when: __firewall_connection.rc not in [0, 1] # 1: it does not come by ssh

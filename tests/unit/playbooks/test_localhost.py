@@ -22,14 +22,14 @@ HERE = {
 }
 
 
-def tasks(content: object) -> Iterator[dict]:
-    """Yield each task, or whatever else can be delegated, in a file."""
+def tasks(content: object, keyword: str = "delegate_to") -> Iterator[dict]:
+    """Yield each task, block or play in a file that has the keyword."""
     if isinstance(content, dict):
-        if "delegate_to" in content:
+        if keyword in content:
             yield content
         content = list(content.values())
     for item in content if isinstance(content, list) else []:
-        yield from tasks(item)
+        yield from tasks(item, keyword)
 
 
 def to_the_controller() -> dict[str, dict]:
@@ -45,6 +45,14 @@ def test_tasks_for_the_controller_say_how_it_is_reached():
     found = to_the_controller()
     assert len(found) > 10
     assert [name for name, task in found.items() if not HERE.items() <= task.get("vars", {}).items()] == []
+
+
+def test_a_task_without_sudo_overrules_the_inventorys_ansible_become():
+    """The variable has precedence over the keyword, and the README's inventory sets it."""
+    contents = [yaml.safe_load(path.read_text(encoding="utf-8")) for path in FILES]
+    found = [task for task in tasks(contents, "become") if task["become"] is False]
+    assert found
+    assert [task["name"] for task in found if task.get("vars", {}).get("ansible_become") is not False] == []
 
 
 @pytest.mark.ansible
