@@ -344,6 +344,13 @@ def zookeeper(installed):
             found.close()
 
 
+@pytest.fixture(scope="module")
+def zk(aurora, zookeeper):
+    client = aurora.zookeeper.connect(zookeeper.zk)
+    yield client
+    client.stop()
+
+
 @contextlib.contextmanager
 def started(installed, master=True):
     """ZooKeeper, a master and a client's configuration; a test adds agents and schedulers."""

@@ -265,7 +265,7 @@ def test_service_that_falls_ill_fails_after_so_many_checks(agent, execute):
     assert agent.states() == ["TASK_STARTING", "TASK_RUNNING", "TASK_FAILED"]
     reason, _bracket, about = agent.updates[-1]["message"].partition(" (command ")
     assert reason == "Failed health check! The health check exited with code 1"
-    assert about.endswith(f", run in the directory above the sandbox: {program.sandbox.parent})")
+    assert f", run in the directory above the sandbox: {program.sandbox.parent}). To allow more failures" in about
     assert len((program.sandbox / "checks").read_text().split()) == asked + 3
 
 
@@ -274,7 +274,7 @@ def test_health_check_that_takes_too_long_is_a_failed_one(agent, execute):
     live = {"name": "live", "cmdline": "sleep 60"}
     assert execute(live, health_check_config=checks(timeout=0.2, shell=shell(mark))).wait(50) == 0
     assert agent.updates[-1]["message"].startswith(
-        f"Failed health check! The health check timed out after 0.2 s (command {mark!r}"
+        f"Failed health check! The health check timed out after 0.2 s (timeout_secs) (command {mark!r}"
     )
     assert named(mark) == []
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a health check asks for, and what a row of them means."""
 
+import socket
 import threading
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
@@ -9,24 +10,28 @@ from aurora.executor import health
 from aurora.executor.job import HealthChecks, HttpCheck
 
 GOOD, BAD = None, "it is ill"
+SLOW = "Failed health check! it is ill. For a slow start, raise initial_interval_secs (now %d)."
+ILL = "Failed health check! it is ill. To allow more failures, raise max_consecutive_failures (now %d)."
 
 
 @pytest.mark.parametrize(
     ("said", "results", "expected"),
     [
         ({}, [GOOD], "runs"),
-        ({}, [BAD, BAD, BAD], "Failed health check! it is ill"),  # two are forgiven: 15 s of every 10
+        ({}, [BAD, BAD, BAD], SLOW % 15),  # two are forgiven: 15 s of every 10
         ({}, [BAD, BAD, GOOD], "runs"),
-        ({}, [GOOD, BAD], "Failed health check! it is ill"),  # once it runs, none is
-        ({"initial_interval_secs": 0}, [BAD], "Failed health check! it is ill"),
+        ({}, [GOOD, BAD], "runs"),  # also after a success
+        ({}, [GOOD, BAD, BAD], ILL % 0),
+        ({"initial_interval_secs": 0}, [BAD], SLOW % 0),
         ({"max_consecutive_failures": 1}, [GOOD, BAD, GOOD, BAD], "runs"),
-        ({"max_consecutive_failures": 1}, [GOOD, BAD, BAD], "Failed health check! it is ill"),
+        ({"max_consecutive_failures": 1}, [GOOD, BAD, BAD, BAD], ILL % 1),
         ({"min_consecutive_successes": 2}, [GOOD], "not yet"),
         ({"min_consecutive_successes": 2}, [GOOD, BAD, GOOD, GOOD], "runs"),
         (
             {"min_consecutive_successes": 2, "max_consecutive_failures": 1},
             [GOOD, BAD, GOOD, BAD, GOOD, BAD],
-            "Failed health check! Not enough successful health checks in time. Last failure: it is ill",
+            "Failed health check! Not enough successful health checks in time. Last failure: it is ill. "
+            "For a slow start, raise initial_interval_secs (now 15).",
         ),
     ],
 )
@@ -40,13 +45,15 @@ def test_row_of_checks(said, results, expected):
 @pytest.fixture(scope="module")
 def port():
     pages = {"/health": (200, " OK\n"), "/sick": (200, "no"), "/error": (500, "ok"), "/moved": (302, "")}
+    pages |= {"/secure": (302, ""), "/strict": (400, "Bad Request")}
 
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self):
             status, text = pages.get(self.path, (404, "nothing"))
             self.send_response(status)
             if status == 302:
-                self.send_header("Location", "/health")
+                secure = f"https://localhost:{self.server.server_port}/secure?token=hush"
+                self.send_header("Location", secure if self.path == "/secure" else "/health")
             self.end_headers()
             self.wfile.write(text.encode())
 
@@ -68,13 +75,29 @@ def port():
         ("/sick", "", 0, None),
         ("/none", "", 404, None),
         ("/error", "", 0, None),  # neither is asked for, so any answer will do
-        ("/sick", "ok", 0, "/sick returned 'no', expected 'ok'"),
+        ("/error", "ok", 500, None),
+        ("/error", "ok", 0, "/error returned HTTP 500 'ok', expected 'ok' with a status below 400"),
+        ("/sick", "ok", 0, "/sick returned HTTP 200 'no', expected 'ok' (expected_response)"),
         ("/none", "ok", 0, "/none returned HTTP 404 'nothing', expected 'ok'"),
-        ("/health", "ok", 201, "/health returned HTTP 200, expected 201"),
-        ("/bad path", "ok", 0, "/bad path on port PORT did not respond: URL can't contain control characters."),
+        ("/health", "ok", 201, "/health returned HTTP 200 'OK', expected status 201 (expected_response_code)"),
+        (
+            "/strict",
+            "",
+            200,
+            "/strict returned HTTP 400 'Bad Request', expected status 200 (expected_response_code). The program may not accept localhost",
+        ),
+        ("/moved", "well", 0, "/moved was redirected to http://localhost:PORT/health, which returned HTTP 200 'OK'"),
+        ("/secure", "ok", 0, "/secure was redirected to https://localhost:PORT/secure, which did not respond"),
+        ("/bad path", "ok", 0, "/bad path did not respond: URL can't contain control characters."),
     ],
 )
 def test_answer(port, endpoint, response, code, reason):
     said = health.ask_http(port, HttpCheck(endpoint, response, code), 5)
-    assert (said or "").startswith((reason or "").replace("PORT", str(port)))
+    assert (said or "").startswith(f"GET http://localhost:PORT{reason}".replace("PORT", str(port)) if reason else "")
     assert bool(said) == bool(reason)
+
+
+def test_slow_answer_names_its_setting():
+    with socket.create_server(("127.0.0.1", 0)) as deaf:
+        said = health.ask_http(deaf.getsockname()[1], HttpCheck(), 0.1)
+    assert said.endswith("/health did not respond within 0.1 s (timeout_secs)")

@@ -7,9 +7,11 @@ import contextlib
 import ctypes
 import functools
 import os
+import select
 import subprocess
 import sys
 import threading
+import time
 from collections.abc import Callable
 from pathlib import Path
 from typing import BinaryIO
@@ -23,8 +25,7 @@ BLOCK = 65536
 # What limits a task spares the executor when memory is short, but not what it starts.
 PROFILE = 'export BASH_ENV="$HOME/.thermos_profile"; { echo 0 >/proc/self/oom_score_adj; } 2>/dev/null; '
 PLAIN = PROFILE + 'exec "$0" -c "$2"'
-# The shell opens the files as the task's user, who owns the directory and could have put a link in their place.
-TO_FILES = PROFILE + 'mkdir -p "$1" && exec "$0" -c "$2" >>"$1/stdout" 2>>"$1/stderr"'
+DRAIN = 0.5  # seconds that the end of a process waits for its last output to be written
 
 
 def check(logger: Logger) -> None:
@@ -49,30 +50,28 @@ def start(
     """Start one run of a process with its output where it belongs. Returns its pid."""
     directory, to = f".logs/{name}/{run}", logger.destination
     how = {"cwd": sandbox.path, "env": sandbox.environment(), **sandbox.identity()}
-    if to == "file" and logger.mode == "standard":
-        if not sandbox.image:
-            return children.start(["/bin/sh", "-c", TO_FILES, "/bin/bash", directory, command], ended, **how).pid
-        stdout, stderr = opened(sandbox, directory, logger)  # an image may have a shell and nothing else
-        try:
-            words = sandbox.command(["/bin/sh", "-c", PLAIN, "/bin/bash", directory, command])
-            return children.start(words, ended, stdout=stdout, stderr=stderr, **how).pid
-        finally:
-            os.close(stdout)
-            os.close(stderr)
     words = sandbox.command(["/bin/sh", "-c", PLAIN, "/bin/bash", directory, command])
     if to in ("console", "none"):
         output = subprocess.DEVNULL if to == "none" else None
         return children.start(words, ended, stdout=output, stderr=output, **how).pid
+    # Pipes also for plain files: a program that opens /dev/stderr would truncate a file.
+    copiers: list[Copier] = []
+
+    def end(code: int) -> None:
+        deadline = time.monotonic() + DRAIN
+        while any(copier.is_behind() for copier in copiers) and time.monotonic() < deadline:
+            time.sleep(0.005)
+        ended(code)
+
     with contextlib.ExitStack() as ours:
         pipes = {}
         for stream, target in (("stdout", sys.stdout), ("stderr", sys.stderr)):
             source, pipes[stream] = os.pipe()
             ours.callback(os.close, pipes[stream])
             file = File(sandbox, sandbox.path / directory / stream, logger)
-            console = target.fileno() if to == "both" else None
-            threading.Thread(target=copy, args=[os.fdopen(source, "rb"), file, console], daemon=True).start()
+            copiers.append(Copier(os.fdopen(source, "rb"), file, target.fileno() if to == "both" else None))
             os.fchown(pipes[stream], sandbox.user.pw_uid, -1)  # only its owner can open a pipe as /dev/stdout
-        return children.start(words, ended, **pipes, **how).pid
+        return children.start(words, end, **pipes, **how).pid
 
 
 class File:
@@ -96,25 +95,19 @@ class File:
             self.open()
         write(self.handle, data)
         if self.rotate and os.fstat(self.handle).st_size >= self.rotate.log_size:
-            os.close(self.handle)
+            self.close()
             names = [self.path, *(Path(f"{self.path}.{number}") for number in range(1, self.rotate.backups + 1))]
             if self.rotate.backups == 0:
                 self.path.unlink()
             for older, newer in zip(names[:0:-1], names[-2::-1], strict=True):
                 with contextlib.suppress(FileNotFoundError):
                     newer.replace(older)
-            self.handle = -1
             self.open()
 
-
-def opened(sandbox: Sandbox, directory: str, logger: Logger) -> tuple[int, int]:
-    """Return handles of a run's two files, which are its user's."""
-    from concurrent.futures import ThreadPoolExecutor
-
-    files = [File(sandbox, sandbox.path / directory / stream, logger) for stream in ("stdout", "stderr")]
-    with ThreadPoolExecutor(1) as thread:
-        [*thread.map(File.open, files)]
-    return files[0].handle, files[1].handle
+    def close(self) -> None:
+        if self.handle >= 0:
+            os.close(self.handle)
+        self.handle = -1
 
 
 def write(handle: int, data: bytes) -> None:
@@ -123,19 +116,50 @@ def write(handle: int, data: bytes) -> None:
         data = data[os.write(handle, data) :]
 
 
-def copy(pipe: BinaryIO, file: File, console: int | None) -> None:
-    """Until the last one who could write has ended. What cannot be written is lost, for the process must not wait for it."""
-    ways: list[Callable[[bytes], None]] = [file.write]
-    if console is not None:
-        ways.append(functools.partial(write, console))
-    data = b""  # the file is there before anything is written, as it is without a pipe
-    with pipe:
-        while True:
-            for way in [*ways]:
-                try:
-                    way(data)
-                except OSError as error:
-                    say(f"cannot write process output for {file.path} ({error}); discarding further output")
-                    ways.remove(way)
-            if not (data := os.read(pipe.fileno(), BLOCK)):
-                break
+class Copier:
+    """Empties a pipe until the last one who could write has ended. What cannot be written is lost, because the process must not wait for it."""
+
+    def __init__(self, pipe: BinaryIO, file: File, console: int | None) -> None:
+        self.pipe, self.file, self.handle = pipe, file, pipe.fileno()
+        self.ways: list[Callable[[bytes], None]] = [file.write]
+        if console is not None:
+            self.ways.append(functools.partial(write, console))
+        self.busy, self.lost, self.created = True, False, threading.Event()
+        threading.Thread(target=self.copy, daemon=True).start()
+        self.created.wait()
+
+    def copy(self) -> None:
+        self.write(b"")  # the file is there before the process starts
+        self.created.set()
+        with self.pipe:
+            while True:
+                self.busy = False
+                has_data(self.handle, None)
+                self.busy = True
+                if not (data := os.read(self.handle, BLOCK)):
+                    break
+                self.write(data)
+            self.file.close()
+
+    def write(self, data: bytes) -> None:
+        """Try each time, because a full disk may get space again."""
+        for way in self.ways:
+            try:
+                way(data)
+            except OSError as error:
+                if not self.lost:
+                    say(
+                        f"cannot write process output for {self.file.path} ({error}); discarding what cannot be written"
+                    )
+                self.lost = True
+
+    def is_behind(self) -> bool:
+        """Return whether output is still on its way to the file."""
+        return not self.pipe.closed and (has_data(self.handle, 0) or self.busy)
+
+
+def has_data(handle: int, milliseconds: int | None) -> bool:
+    """Wait until a pipe has data or has ended, and return whether it has."""
+    poll = select.poll()
+    poll.register(handle, select.POLLIN)
+    return bool(poll.poll(milliseconds))

@@ -75,18 +75,19 @@ class Sandbox:
         return total
 
     def used(self) -> int:
-        """Return the bytes that it takes on the disk."""
+        """Return the bytes that its files take on the disk. As in Apache Aurora, directories do not count."""
         total, seen, left = 0, set(), [*map(str, self.places)]
         while left:
             with contextlib.suppress(OSError), os.scandir(left.pop()) as entries:  # it may be gone meanwhile
                 for entry in entries:
                     with contextlib.suppress(OSError):
+                        if entry.is_dir(follow_symlinks=False):
+                            left.append(entry.path)
+                            continue
                         info = entry.stat(follow_symlinks=False)
-                        if info.st_nlink > 1 and not entry.is_dir(follow_symlinks=False):
+                        if info.st_nlink > 1:
                             if info.st_ino in seen:
                                 continue
                             seen.add(info.st_ino)
                         total += info.st_blocks * 512
-                        if entry.is_dir(follow_symlinks=False):
-                            left.append(entry.path)
         return total

@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import argparse
+import sys
 from typing import NamedTuple
 
 from ..common import options
@@ -24,6 +25,9 @@ class Register(NamedTuple):
     custom_path: bool = False
     # The seconds between leaving ZooKeeper and stopping. A file and no flag, so that a change reaches tasks that already run.
     delay_file: str = "/etc/aurora-cluster/aurora-executor-stop-delay"
+    routes_file: str = (
+        "/etc/aurora-cluster/aurora-executor-routes.json"  # the jobs that load balancers send requests to
+    )
 
 
 class Images(NamedTuple):
@@ -37,7 +41,7 @@ class Images(NamedTuple):
 
 
 class Settings(NamedTuple):
-    stop_timeout: float = 120  # seconds that a task has to end together with the executor
+    stop_timeout: float = 120  # seconds that a task has to end, after it has served its last requests
     logger: Logger = Logger()
     preserve_env: bool = False
     nosetuid: bool = False
@@ -119,7 +123,7 @@ def parse(words: list[str] | None = None) -> Settings:
         default="/mnt/mesos/sandbox",
         help="path of the sandbox inside an image (as in Apache Aurora)",
     )
-    given = parser.parse_args(words)
+    given = parser.parse_args(options.drop_library_flags(parser.prog, sys.argv[1:] if words is None else words))
     rotate = RotatePolicy(given.runner_rotate_log_size_mb * 1024 * 1024, given.runner_rotate_log_backups)
     return Settings(
         given.stop_timeout_in_secs,
