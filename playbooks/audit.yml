@@ -27,7 +27,7 @@
         lines: "{{ __remarks }}"
       vars:
         __remarks: >-
-          {%- set found = [] -%}
+          {%- set found = hostvars | aurora.cluster._describe_tcp_access(groups) -%}
           {%- for host in ansible_play_hosts -%}
           {%-   set _ = found.extend(hostvars[host].__report.remarks | map('regex_replace', '^', host ~ ': ')) -%}
           {%- endfor -%}

@@ -72,6 +72,16 @@ def _check_strength(chain: list[Any], path: object) -> None:
         )
 
 
+def _check_key_type(certificate: Any, path: object) -> None:
+    """The library writes an RSA-PSS key as a plain RSA key, which then does not fit its certificate."""
+    key, forms = certificate.public_key(), _certificates.serialization
+    written = key.public_bytes(forms.Encoding.DER, forms.PublicFormat.SubjectPublicKeyInfo)
+    if not hasattr(key, "curve") and written not in certificate.tbs_certificate_bytes:
+        raise ValueError(
+            f"{path} has an RSA-PSS key, which is not supported: use a certificate with an RSA or ECDSA key"
+        )
+
+
 def load_certificate(name: str, source: object, loader: Any) -> tuple[str, datetime.datetime]:
     """Return a user's certificate with its chain and key as one PEM text, and when it expires. Raise ValueError if it does not fit the name."""
     files = {"certificate": source, "key": source} if isinstance(source, str) else source
@@ -83,7 +93,10 @@ def load_certificate(name: str, source: object, loader: Any) -> tuple[str, datet
     chain.sort(key=lambda certificate: certificate.public_key() != key.public_key())
     if chain[0].public_key() != key.public_key():
         raise ValueError(f"the key in {files['key']} does not match the certificate in {files['certificate']}")
+    _check_key_type(chain[0], files["certificate"])
     _check_strength(chain, files["certificate"])
+    if early := _certificates.describe_early(chain[0], datetime.datetime.now(datetime.timezone.utc)):
+        raise ValueError(f"{files['certificate']} {early}: keep the former certificate until then")
     names = [known.lower() for known in certificate_names(chain[0])]
     if name != ANY_HOST and name not in names and f"*.{name.partition('.')[2]}" not in names:
         raise ValueError(
@@ -114,7 +127,7 @@ def balancer_certificates(hostvars: Any, groups: Groups, own_names: list[str], d
             if name not in issued
         }
         if issued:
-            others = [*own_names, *(route["host"] for route in cluster_routes(hostvars, groups))]
+            others = [*own_names, *(route["host"] for route in cluster_routes(hostvars, groups) if not route["listen"])]
             names = [name for name in dict.fromkeys(issued + others * (ANY_HOST in issued)) if name != ANY_HOST]
             certificate, key = Secrets(directory).certificate(f"{machine}.balancer", names)
             if not certificate or not key:

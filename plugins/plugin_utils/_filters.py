@@ -11,6 +11,7 @@ from __future__ import annotations
 from ansible_collections.aurora.cluster.plugins.module_utils._jobs import saved
 from ansible_collections.aurora.cluster.plugins.module_utils._logins import remove_logins, show_address
 from ansible_collections.aurora.cluster.plugins.plugin_utils import (
+    _announcements,
     _archives,
     _backup,
     _balancer,
@@ -62,6 +63,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import (
 class FilterModule(Filters):
     def filters(self) -> dict[str, object]:
         return {
+            "_announcements_package": _announcements.list_package_files,
             "built": _archives.built,
             "backup_components": _backup.backup_components,
             "backup_contents": _backup.backup_contents,
@@ -151,9 +153,12 @@ class FilterModule(Filters):
             "_replaced_jobs": _replacement.job_plan,
             "_replacement": _replacement.begin,
             "_describe_routes": _route_summary.describe_routes,
+            "_describe_tcp_access": _route_summary.describe_tcp_access,
             "_route_targets": _route_summary.list_targets,
             "_announcing": _routes.announcing,
+            "_routed_jobs": _routes.list_routed_jobs,
             "_routes": _routes.cluster_routes,
+            "_tcp_clients": _routes.list_tcp_clients,
             "_scheduler_kind": _scheduler_kind.scheduler_kind,
             "command_flags": _settings.command_flags,
             "holds_secret": _settings.holds_secret,

@@ -20,7 +20,7 @@ ALWAYS = ("python3-apt",)
 # What the role mesos_slave installs besides, so that its executor can bring images.
 IMAGES = ["skopeo", "umoci"]
 # The role cluster_monitoring installs these even if its list of dependencies leaves them out.
-MONITORING = ["prometheus-node-exporter", "python3-bcrypt"]
+MONITORING = ["prometheus-node-exporter", "python3-bcrypt", "python3-kazoo"]
 
 
 def machine_packages(hostvars, groups):

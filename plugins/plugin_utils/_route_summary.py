@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from ansible_collections.aurora.cluster.plugins.plugin_utils._balancer import normalize_name
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._routes import (
     ANY_HOST,
@@ -21,7 +22,7 @@ FEW = 3  # instances that a table names
 
 def _compose_url(route: Route, variables: Mapping[str, Any], host: str) -> str:
     """Return the URL of a route on the balancer with these variables, with HTTPS if the route has a certificate."""
-    names = {str(name).lower() for name in read(variables, "cluster_balancer_certificates")}
+    names = {normalize_name(name) for name in read(variables, "cluster_balancer_certificates")}
     secure = names & {ANY_HOST, route["host"], f"*.{route['host'].partition('.')[2]}"}
     scheme, variable, usual = ("https", "https_port", 443) if secure else ("http", "port", 80)
     port = read(variables, f"cluster_balancer_{variable}")
@@ -49,9 +50,19 @@ def describe_routes(hostvars: Any, groups: Groups, healthy: Mapping[str, list[st
         host = route["host"]
         if host == ANY_HOST:
             host = _find_address(variables, _find_machine_address(variables, balancer))
-        address = _compose_url(route, variables, host)
+        address = f"tcp://{balancer}:{route['listen']}" if route["listen"] else _compose_url(route, variables, host)
         found[route["name"]] = {"address": address, "job": route["job"], "instances": healthy.get(route["name"])}
     return found
+
+
+def describe_tcp_access(hostvars: Any, groups: Groups) -> list[str]:
+    """The filter _describe_tcp_access: return the audit's remark on each TCP route."""
+    return [
+        f"{', '.join(groups[GROUP])}: {' and '.join(['every task and user on the machines of the cluster', *route['networks']])} "
+        f"can reach {route['job']} on port {route['listen']}, without encryption (the route {route['name']})"
+        for route in cluster_routes(hostvars, groups)
+        if route["listen"]
+    ]
 
 
 def tabulate_routes(routes: Mapping[str, Mapping[str, Any]]) -> list[tuple[str, ...]]:
@@ -64,10 +75,10 @@ def tabulate_routes(routes: Mapping[str, Mapping[str, Any]]) -> list[tuple[str, 
 
 
 def list_targets(hostvars: Any, groups: Groups, healthy: Mapping[str, list[str]]) -> list[str]:
-    """Return the arguments of playbooks/files/send_requests.py: each route that has instances, on each balancer."""
+    """Return the arguments of playbooks/files/send_requests.py: each route for HTTP that has instances, on each balancer."""
     return [
         f"{_compose_url(route, hostvars[host], _find_address(hostvars[host], host))} {route['host'].replace(ANY_HOST, host)}"
         for route in cluster_routes(hostvars, groups)
-        if healthy.get(route["name"])
+        if healthy.get(route["name"]) and route["protocol"] == "http"
         for host in groups[GROUP]
     ]

@@ -38,7 +38,8 @@ SECTION = """{table}
 Each rate is the median of five runs of `wrk` against a static backend. The runs alternate with those of a minimal HAProxy configuration.
 Most of the difference is the copy that HAProxy keeps of each request, so that it can repeat the request.
 """
-ROUTES = {"shop.example.org": "www/prod/shop", "new.example.org": "www/prod/new"}
+# The minimal configuration reuses its connections too.
+ROUTES = {"shop.example.org": {"job": "www/prod/shop", "keepalive": True}, "new.example.org": "www/prod/new"}
 
 
 def start_haproxy(balancer: Balancer, name: str, config: str, port: int) -> None:

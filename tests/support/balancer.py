@@ -56,7 +56,14 @@ class Balancer:
     def __init__(self, base):
         self.base, self.processes = base, {}
         self.port, self.https_port, self.status_port, self.zk_port = (free_port() for _port in range(4))
-        self.command = ["/usr/bin/python3", "-B", ROLE / "files/watcher.py", base / "settings", base / "state"]
+        self.command = [
+            "env",
+            f"PYTHONPATH={ROLE.parents[1]}/embedded",
+            "/usr/bin/python3",
+            "-B",
+            ROLE / "files/watcher.py",
+        ]
+        self.command += [base / "settings", base / "state"]
         for name in ("settings", "state", "zk"):
             (base / name).mkdir()
         self.zk = KazooClient(
@@ -106,6 +113,7 @@ class Balancer:
         balancer |= {"port": self.port, "https_port": self.https_port, "status_port": self.status_port}
         balancer |= {"settings": str(self.base / "settings"), "state": self.base / "state", "log": "stdout"}
         balancer |= {"addresses": ["127.0.0.1"], "status_address": "127.0.0.1", "routes": routes, "certificates": []}
+        balancer |= {"tcp_clients": ["127.0.0.1"]}
         loader = jinja2.FileSystemLoader(ROLE / "templates")
         templates = jinja2.Environment(loader=loader, trim_blocks=True, undefined=jinja2.StrictUndefined)  # noqa: S701 - not HTML
         for name in ("haproxy.cfg", "routes.map", "certificates.list"):
@@ -130,10 +138,12 @@ class Balancer:
     def is_ready(self):
         return request(self.status_port, "/ready")[0] == 200
 
-    def announce(self, job, port, host="127.0.0.1", acl=None, **others):
+    def announce(self, job, port, host="127.0.0.1", acl=None, marks=(), **others):
         endpoints = {name: {"host": host, "port": number} for name, number in others.items()}
         member = {"status": "ALIVE", "serviceEndpoint": {"host": host, "port": port}, "additionalEndpoints": endpoints}
-        return self.zk.create(f"/services/{job}/member_", json.dumps(member).encode(), acl, False, True, True)
+        return self.zk.create(
+            f"/services/{job}/member_", json.dumps(member | dict(marks)).encode(), acl, False, True, True
+        )
 
     def log_in(self, user, password):
         """Return the permissions of a node that only this user may read."""

@@ -33,6 +33,17 @@ class Handler(BaseHTTPRequestHandler):
             if self.server.dies:
                 self.close_connection = True
                 return
+            self.server.peers.add(self.client_address)
+        elif self.server.wants_https and self.headers.get("X-Forwarded-Proto") != "https":
+            self.wfile.write(b"HTTP/1.1 301 Moved\r\nLocation: https://a/health\r\nContent-Length: 0\r\n\r\n")
+            return
+        time.sleep(self.server.delay)
+        if self.path == "/pause":
+            self.wfile.write(b"HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\na")
+            self.wfile.flush()
+            time.sleep(3)
+            self.wfile.write(b"b")
+            return
         if self.path.startswith("/slow"):
             time.sleep(30)
         if self.path == "/idle":  # as if the connection's idle time ended just now
@@ -64,6 +75,7 @@ class Instance(ThreadingHTTPServer):
     def __init__(self, name, status=200):
         super().__init__(("127.0.0.1", 0), Handler)
         self.name, self.status, self.requests, self.dies = name, status, [], False
+        self.peers, self.wants_https, self.delay = set(), False, 0
         self.label = f"127.0.0.1:{self.server_port}"
         threading.Thread(target=self.serve_forever, args=(5,), daemon=True).start()
 

@@ -39,8 +39,11 @@ def wait_for_both_instances(address: str) -> None:
 
 
 @contextlib.contextmanager
-def lose_no_request(address: str, methods: tuple[str, ...] = ("GET", "POST")) -> Iterator[Counter]:
-    """Clients that never pause: for each method, on one connection and on new connections. At the end, the counter has their answers."""
+def lose_no_request(address: str, methods: tuple[str, ...] = ("GET", "POST"), timeouts: int = 0) -> Iterator[Counter]:
+    """Clients that never pause: for each method, on one connection and on new connections. At the end, the counter has their answers.
+
+    timeouts: how many requests may get status 504.
+    """
     wait_for_both_instances(address)
     over, total = threading.Event(), Counter()
     answers = {(method, keeps): Counter() for method in methods for keeps in (True, False)}
@@ -63,6 +66,8 @@ def lose_no_request(address: str, methods: tuple[str, ...] = ("GET", "POST")) ->
             client.join()
     total.update(sum(answers.values(), Counter()))
     print(f"{total.total()} requests: {dict(total)}")
-    assert not any(text.startswith("failed") for text in total), total
+    failed = [text for text in total.elements() if text.startswith("failed")]
+    assert len(failed) <= timeouts, total
+    assert all(": 504 " in text for text in failed), total
     assert min(counts.total() for counts in answers.values()) > 100
     wait_for_both_instances(address)

@@ -8,6 +8,7 @@ import http.client
 import json
 import socket
 import ssl
+import subprocess
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import Secrets
@@ -32,7 +33,6 @@ def balancer(tmp_path_factory):
         ("shop.example.org", "/api?a=b", "api"),
         ("shop.example.org", "/api/v1", "api"),
         ("shop.example.org", "/apix", "shop"),
-        ("shop.example.org/api", "/admin", "shop"),
         ("shop.example.org.example.com", "/", "rest"),
         ("other", "/static/a.css", "shop"),
         ("other", "/staticx", "rest"),
@@ -43,6 +43,11 @@ def test_a_request_reaches_its_route_with_its_whole_path(balancer, host, path, n
     assert (answer["name"], answer["path"]) == (name, path)
 
 
+def test_a_host_with_a_slash_chooses_no_path(balancer):
+    status, body = request(balancer.port, "/admin", Host="shop.example.org/api")
+    assert status == 400 or json.loads(body)["name"] == "shop"  # HAProxy 3.0 refuses it
+
+
 def test_a_route_without_instances_is_a_plain_503(balancer):
     assert request(balancer.port, Host="empty.example.org") == (503, "No instance of this service is available.\n")
 
@@ -51,6 +56,7 @@ def test_a_client_cannot_forge_its_address(balancer):
     names = ("X-Forwarded-For", "x_forwarded_for", "X-Real-IP", "Forwarded", "X-Forwarded-Proto", "X-Forwarded-Host")
     headers = ask(balancer, "other", **dict.fromkeys(names, "forged"))["headers"]
     assert sorted(header for header in headers if header[0] not in ("host", "accept-encoding")) == [
+        ["connection", "close"],
         ["x-forwarded-for", "127.0.0.1"],
         ["x-forwarded-proto", "http"],
         ["x-real-ip", "127.0.0.1"],
@@ -110,27 +116,35 @@ def test_https_has_a_certificate_for_each_name_and_http_redirects(balancer):
         assert ask(balancer, "other")["name"] == "rest"
 
 
+def test_a_names_own_certificate_wins_over_a_wildcard_with_another_kind_of_key(balancer):
+    certificates = []
+    for name, key in (("*.example.org", "ec -pkeyopt ec_paramgen_curve:P-256"), ("shop.example.org", "rsa:2048")):
+        command = f"openssl req -x509 -newkey {key} -nodes -subj /CN={name} -keyout - -out -"
+        path = balancer.base / f"{key[:2]}.pem"
+        path.write_bytes(subprocess.run(command.split(), check=True, capture_output=True).stdout)
+        certificates.append({"name": name, "path": path})
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    with configured(balancer, certificates=certificates):
+        for host, name in (("shop.example.org", b"shop.example.org"), ("www.example.org", b"*.example.org")):
+            plain = socket.create_connection(("127.0.0.1", balancer.https_port), 60)
+            with context.wrap_socket(plain, server_hostname=host) as connection:
+                assert name in connection.getpeercert(binary_form=True)
+
+
 def test_an_upgrade_to_http2_does_not_reach_the_task(balancer):
     headers = {"Connection": "Upgrade, HTTP2-Settings", "Upgrade": "h2c", "HTTP2-Settings": "AAMAAABk"}
     assert "upgrade" not in dict(ask(balancer, "other", **headers)["headers"])
 
 
-@pytest.mark.parametrize(
-    ("method", "lines", "lost"), [("GET", [], False), ("POST", [], True), ("POST", ["option http-server-close"], False)]
-)
-def test_a_line_keeps_requests_off_idle_connections(balancer, method, lines, lost):
-    statuses = []
-    with (
-        configured(balancer, backend_lines=lines),
-        contextlib.closing(http.client.HTTPConnection("127.0.0.1", balancer.port, timeout=60)) as connection,
-        contextlib.suppress(ConnectionError),
-    ):
+def test_no_request_meets_an_idle_connection(balancer):
+    balancer.reload()  # the instances are now in HAProxy's file
+    with contextlib.closing(http.client.HTTPConnection("127.0.0.1", balancer.port, timeout=60)) as connection:
         for _turn in range(2):
-            connection.request(method, "/idle")
+            connection.request("POST", "/idle")
             response = connection.getresponse()
             response.read()
-            statuses.append(response.status)
-    assert (statuses != [200, 200]) == lost
+            assert response.status == 200
 
 
 def test_only_safe_requests_are_repeated_when_an_instance_dies(balancer):
@@ -146,13 +160,12 @@ def test_only_safe_requests_are_repeated_when_an_instance_dies(balancer):
         assert (dying.requests + balancer.instances["rest"].requests).count("/post") == 6
 
 
-@pytest.mark.parametrize(("lines", "times"), [([], 4), (["retry-on conn-failure empty-response"], 1)])
-def test_a_line_keeps_a_slow_request_from_being_repeated(balancer, lines, times):
-    path, seen = f"/slow{times}", balancer.instances["rest"].requests
-    with configured(balancer, server_timeout=1, backend_lines=lines):
-        assert request(balancer.port, path)[0] == 504
-        until("the instance has the requests", lambda: seen.count(path) >= times)
-        assert seen.count(path) == times
+def test_a_slow_request_is_not_repeated(balancer):
+    seen = balancer.instances["rest"].requests
+    with configured(balancer, server_timeout=1):
+        assert request(balancer.port, "/slow")[0] == 504
+        until("the instance has the request", lambda: "/slow" in seen)
+        assert seen.count("/slow") == 1
 
 
 def test_only_backend_lines_set_a_forwarded_header(balancer):

@@ -17,6 +17,7 @@ from balancer import request, until
 from balancer_traffic import ROUTES, Instance, announced, ask, clients, configured, serving
 
 pytestmark = pytest.mark.slow
+READY = 'haproxy_backend_active_servers{proxy="watcher"}'
 
 
 @pytest.fixture(scope="module")
@@ -56,6 +57,31 @@ def test_an_instance_gets_requests_only_when_it_is_healthy(balancer):
         assert not new.requests
         new.status = 200
         until("it gets requests", lambda: "new" in names)
+
+
+def test_a_starting_instance_gets_no_request_and_is_no_outage(balancer):
+    starting, marker = Instance("starting"), Instance("marker")
+    node = balancer.announce("www/prod/never", starting.server_port, marks={"starting": True})
+    with announced(balancer, "www/prod/never", marker):  # the watcher has read both
+        assert starting.label not in balancer.servers()
+    assert request(balancer.status_port, "/unusable")[1] == "/"
+    member = json.loads(balancer.zk.get(node)[0])
+    del member["starting"]
+    balancer.zk.set(node, json.dumps(member).encode())
+    until("it gets requests", lambda: '"starting"' in request(balancer.port, Host="empty.example.org")[1])
+    balancer.zk.delete(node)
+    until("it is gone", lambda: starting.label not in balancer.servers())
+
+
+def test_the_settings_of_the_former_release_still_work(balancer):
+    """A failed reload restores them, but not the former watcher."""
+    path = balancer.base / "settings/watcher.json"
+    settings = json.loads(path.read_text())
+    del settings["options"]
+    path.write_text(json.dumps(settings))
+    balancer.reload()
+    with announced(balancer, "www/prod/new", Instance("later")):
+        assert ask(balancer, "new.example.org")["name"] == "later"
 
 
 @pytest.mark.parametrize("before", [{}, {"zz.example.org": "www/prod/new"}, {"zz.example.org": "www/prod/shop"}])
@@ -159,6 +185,7 @@ def test_the_last_known_instances_serve_while_zookeeper_is_frozen(balancer):
     until("both are up", lambda: {balancer.servers().get(one.label) for one in (expired, leaving)} == {"UP"})
     balancer.processes["zookeeper"].send_signal(signal.SIGSTOP)
     until("the balancer reports it", lambda: not balancer.is_ready())
+    until("the metrics show it", lambda: f"{READY} 0" in request(balancer.status_port, "/metrics?scope=backend")[1])
     balancer.end("watcher")
     balancer.end("haproxy")
     balancer.start_haproxy()
@@ -168,6 +195,7 @@ def test_the_last_known_instances_serve_while_zookeeper_is_frozen(balancer):
         balancer.zk.delete(nodes[0])  # as ZooKeeper does with the node of an expired session
         balancer.start_watcher()
         until("the balancer is ready", balancer.is_ready)
+        until("the metrics show it", lambda: f"{READY} 1" in request(balancer.status_port, "/metrics?scope=backend")[1])
         saved = balancer.base / "state/instances.json"
         assert expired.label in saved.read_text()
         time.sleep(5)  # more than SETTLE

@@ -69,6 +69,7 @@ WRONG = {
     # The embedded scheduler leaves out a state that no task has.
     "ServiceKeepsCrashing": {'task_store_THROTTLED{machine="a"}': "1 stale 1 1 stale " * 4},
     "RouteHasNoInstance": {'haproxy_backend_active_servers{machine="a", route="shop"}': 0},
+    "BalancerCannotReadZooKeeper": {'haproxy_backend_active_servers{machine="a", proxy="watcher"}': 0},
     "BackupFailed": {'scheduler_backup_failed{machine="a"}': "0x10 1x9"},
     "TasksArePending": {'task_store_PENDING{machine="a"}': 2},
     "ClusterIsFull": {'master_mem_percent{machine="a"}': 0.95},

@@ -22,10 +22,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._certificates impor
 from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import Secrets
 
 ROOT = Path(__file__).parents[2]
-FILES = (
-    *(f"roles/cluster_monitoring/files/{name}.py" for name in ("exporter", "announced")),
-    *(f"plugins/module_utils/_look/{name}.py" for name in ("fetch", "znodes")),
-)
+FILES = ("roles/cluster_monitoring/files/exporter.py", "plugins/module_utils/_look/fetch.py")
 # As the unit starts it, but with credentials of the test's own.
 START = (
     "import runpy, sys, fetch; fetch.CREDENTIALS = sys.argv.pop(1); runpy.run_path('exporter.py', run_name='__main__')"
@@ -86,6 +83,7 @@ def ask(daemon, place):
     """How to ask the exporter for a target: status, and the lines with figures or the reason. It knows one target as the cluster's own."""
     for file in FILES:
         shutil.copy(ROOT / file, place)
+    shutil.copytree(ROOT / "embedded/announcements", place / "announcements")
     (place / "credentials.json").write_text(
         json.dumps({"logins": [["operator", "secret"]], "authority": "", "plain_ports": []})
     )

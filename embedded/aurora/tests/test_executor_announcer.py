@@ -6,7 +6,6 @@ import multiprocessing
 import queue
 import socket
 import subprocess
-import sys
 import threading
 import time
 from pathlib import Path
@@ -16,13 +15,6 @@ import pytest
 from aurora.executor import job, reports, task
 from aurora.executor.settings import Register, Settings, parse
 from conftest import Cluster, free_port, until
-
-
-@pytest.fixture(scope="module")
-def zk(aurora, zookeeper):
-    client = aurora.zookeeper.connect(zookeeper.zk)
-    yield client
-    client.stop()
 
 
 @pytest.fixture
@@ -89,6 +81,32 @@ def test_lost_session_is_replaced(zk, announce, aurora):
     until("it is announced again", lambda: [name for name in zk.get_children("/aurora/www/prod/web") if name != before])
 
 
+def test_client_that_has_given_up_is_started_again(zk, announce, zookeeper, monkeypatch):
+    """Kazoo 2.8 gives up when no name resolves."""
+    from aurora.executor import announcer
+
+    monkeypatch.setattr(announcer, "AGAIN", 0.2)
+    service, path = announce(Register(zookeeper.zk, "/outage")), "/outage/www/prod/web"
+    until("it is announced", lambda: zk.exists(path) and zk.get_children(path))
+    resolve, failures = socket.getaddrinfo, []
+
+    def fail_once(*words):
+        if failures:
+            return resolve(*words)
+        failures.append(words)
+        raise socket.gaierror(socket.EAI_AGAIN, "Temporary failure in name resolution")
+
+    monkeypatch.setattr(socket, "getaddrinfo", fail_once)
+    service.client._connection._socket.shutdown(socket.SHUT_RDWR)
+    until("the name was asked for", lambda: failures)
+    until("it is connected again", lambda: service.client.connected)
+    session = service.client.client_id[0]
+    until(
+        "it is announced",
+        lambda: any(zk.exists(f"{path}/{name}").ephemeralOwner == session for name in zk.get_children(path)),
+    )
+
+
 def test_operator_and_job_choose_the_place(zk, announce, zookeeper, tmp_path):
     rules = {
         "auth": [{"scheme": "digest", "credential": "task:hush"}],
@@ -125,9 +143,9 @@ def test_monitoring_finds_metrics_ports_without_a_login(zk, announce, zookeeper,
         announce(Register(zookeeper.zk, "/seen", auth_config=f"{tmp_path}/auth"), announce={"portmap": portmap})
     until("both are announced", lambda: zk.exists("/seen/www/prod/web") and members(zk, "/seen/www/prod/web")[1:])
     root = Path(__file__).parents[3]
-    places = f"{root}/roles/cluster_monitoring/files:{root}/plugins/module_utils/_look"
-    code = f"import announced, json; print(json.dumps(announced.find_targets('127.0.0.1:{free_port()},{zookeeper.zk}', '/seen')))"
-    assert json.loads(subprocess.check_output([sys.executable, "-Bc", code], env={"PYTHONPATH": places})) == [
+    places = f"{root}/embedded"
+    code = f"import announcements.targets as t, json; print(json.dumps(t.find_targets('127.0.0.1:{free_port()},{zookeeper.zk}', '/seen', [])))"
+    assert json.loads(subprocess.check_output(["/usr/bin/python3", "-Bc", code], env={"PYTHONPATH": places})) == [
         {"targets": ["agent1:31000"], "labels": {"aurora_job": "www/prod/web", "shard": "3"}}
     ]
 

@@ -87,7 +87,8 @@ def test_reboots_of_the_agents_lose_no_request():
 def test_safe_requests_are_repeated_when_a_machine_dies():
     # Without its link, the machine closes no connection. It then starts again without stopping any unit.
     death = "sleep 5; ip link set host0 down; sleep 20; systemctl reboot --force --force"
-    with lose_no_request(CLUSTER.addresses["devtools1"], ("GET",)):
+    # Each of the two clients may have sent a request that the machine never acknowledged. It looks slow, so it is not repeated.
+    with lose_no_request(CLUSTER.addresses["devtools1"], ("GET",), timeouts=2):
         before, deadline = tasks(), time.monotonic() + 600
         CLUSTER.machine(AGENTS[0]).check_output("sync; systemd-run sh -c %s", death)
         while not tasks() - before:

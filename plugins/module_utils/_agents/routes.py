@@ -57,7 +57,7 @@ def ask_balancers(members: Iterable[Mapping[str, Any]]) -> tuple[dict[str, set[s
 
 
 def describe_outages(
-    member: Mapping[str, Any], routes: Iterable[Mapping[str, str]], before: Mapping[str, Any]
+    member: Mapping[str, Any], routes: Iterable[Mapping[str, Any]], before: Mapping[str, Any]
 ) -> list[str]:
     """Return a message for each route that has no healthy instance on a balancer, although its job has announced instances.
 
@@ -86,8 +86,13 @@ def describe_outages(
             reason = f"The route had instances before this change, but {job} has announced none. Start the job"
         else:
             continue
+        result = (
+            "connections to the route {} are closed"
+            if route.get("listen")
+            else "requests for the route {} get status 503"
+        )
         found.append(
-            f"{member['host']}: requests for the route {route['name']} get status 503. {reason}, "
+            f"{member['host']}: {result.format(route['name'])}. {reason}, "
             "or change the route in cluster_balancer_routes."
         )
     return found

@@ -113,6 +113,13 @@ def check_balancers(
             warnings.add(text, host)
     if len(versions) > 1:
         problems.add(f"group {_routes.GROUP}: members disagree on {_routes.ROUTES}: set one value for the whole group")
+    if balancers and _routes.list_tcp_routes(hosts[balancers[0]]):
+        for host in groups.get("aurora_cluster", []):
+            if host in hosts and not _routes.list_addresses(host, hosts[host]):
+                problems.add(
+                    f"no IP address is configured, but a TCP route in {_routes.ROUTES} admits machines by their addresses: set cluster_address",
+                    host,
+                )
     has_ensemble = groups.get("zookeeper") or groups.get("aurora_scheduler")
     if balancers and not has_ensemble and not any(FOREIGN_ZOOKEEPER in variables for variables in hosts.values()):
         problems.add(

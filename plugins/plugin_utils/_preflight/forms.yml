@@ -108,7 +108,7 @@
   value: "(/[^/\\s]+)+"
   is: a ZooKeeper path, such as /aurora/scheduler
 
-- variables: [zookeeper_tick_time, zookeeper_init_limit, zookeeper_sync_limit, "*_health_timeout"]
+- variables: [zookeeper_tick_time, zookeeper_init_limit, zookeeper_sync_limit, mesos_slave_ready_timeout, "*_health_timeout"]
   value: "0*[1-9]\\d*"
   is: a positive integer
 - variables: [mesos_slave_drain_timeout]
@@ -122,6 +122,9 @@
 - variables: [mesos_slave_stop_delay]
   value: "0*(\\d{1,2}|1[01]\\d|120)"
   is: a number of seconds from 0 to 120
+- variables: [mesos_slave_finish_timeout]
+  value: "0*(1?\\d{1,2}|200)"
+  is: a number of seconds from 0 to 200
 - variables: [zookeeper_id]
   value: "0*([1-9]\\d?|1\\d\\d|2[0-4]\\d|25[0-5])"
   is: a number from 1 to 255

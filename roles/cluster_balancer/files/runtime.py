@@ -9,6 +9,8 @@ from typing import NamedTuple
 
 # An instance gets requests after one good check, and none after two bad checks.
 CHECKS = "check inter 2s fastinter 500ms downinter 500ms rise 1 fall 2"
+# Without these, HAProxy 2.6 keeps no connection to a server that is added later. A stopping task waits for idle connections to be purged.
+POOL = "pool-max-conn -1 pool-purge-delay 1s"
 PROMPT = b"\n> "
 
 log = logging.getLogger("watcher")
@@ -19,6 +21,11 @@ class Server(NamedTuple):
     healthy: bool
     enabled: bool
     weight: int
+
+
+def describe_server(name: str, address: str, options: str) -> str:
+    """Return address and options of a server. The configuration and the runtime API get the same text."""
+    return f"{address}:{name.rpartition(':')[2]} {CHECKS} {POOL} {options}".rstrip()
 
 
 class Runtime:
@@ -71,7 +78,7 @@ class Runtime:
         self.ask(f"set server {server} health down")
         self.ask(f"set server {server} weight 1")
 
-    def set_servers(self, backend: str, wanted: dict[str, str], present: dict[str, Server]) -> bool:
+    def set_servers(self, backend: str, wanted: dict[str, str], present: dict[str, Server], options: str) -> bool:
         """Give a backend the wanted servers: HOST:PORT -> IP address. Return whether HAProxy accepted them all."""
         accepted = True
         for name in present.keys() - wanted.keys():
@@ -83,7 +90,7 @@ class Runtime:
         for name, address in wanted.items():
             server, seen = f"{backend}/{name}", present.get(name)
             if seen is None:
-                answer = self.ask(f"add server {server} {address}:{name.rpartition(':')[2]} {CHECKS}")
+                answer = self.ask(f"add server {server} {describe_server(name, address, options)}")
                 if "registered" not in answer:
                     log.error("HAProxy refused the server %s: %s", server, answer)
                     accepted = False

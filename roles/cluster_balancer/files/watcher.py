@@ -27,8 +27,9 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
-from announced import Announced, Instances
-from runtime import CHECKS, Runtime, Server
+from announcements.follower import Follower, Instances
+from announcements.reader import Logins, load_logins
+from runtime import Runtime, Server, describe_server
 
 TICK = 1  # seconds between comparisons while nothing changes
 RELOAD = 60  # seconds for a new worker to start
@@ -61,13 +62,18 @@ def digest(text: str) -> str:
     return hashlib.sha256(text.encode()).hexdigest()
 
 
+def find_options(settings: dict[str, Any], backend: str) -> str:
+    """Return HAProxy's options for the servers of a route. Settings of 1.0.0, which a failed reload restores, have none."""
+    return settings.get("options", {}).get(backend, "")
+
+
 def fails_check(address: str, port: int, host: str, path: str, deadline: float) -> bool:
     """Return whether an instance answers its health check with an error. HAProxy judges a slow or dead instance."""
     if (left := deadline - time.monotonic()) <= 0:
         return False
     try:
         with contextlib.closing(http.client.HTTPConnection(address, port, timeout=left)) as connection:
-            connection.request("GET", path, headers={"Host": host})
+            connection.request("GET", path, headers={"Host": host, "X-Forwarded-Proto": "https"})
             return connection.getresponse().status >= 400
     except (OSError, http.client.HTTPException):
         return False
@@ -91,12 +97,9 @@ class Balancer:
             log.warning("Ignoring the damaged file %s: %r", self.state / "instances.json", error)
             return {}, False
 
-    def load_logins(self, settings: dict[str, Any]) -> list[tuple[str, str]]:
+    def load_logins(self, settings: dict[str, Any]) -> Logins:
         """Return the logins of the executors' --announcer-zookeeper-auth-config. The unit copies that file, if the machine has it."""
-        path = self.state / "login.json"
-        if not settings["login"] or not path.exists():
-            return []
-        return [(login["scheme"], login["credential"]) for login in json.loads(path.read_bytes()).get("auth", [])]
+        return load_logins(self.state / "login.json") if settings["login"] else []
 
     def find_unhealthy(self, settings: dict[str, Any], known: Instances) -> set[tuple[str, str]]:
         """Return backend and name of each unhealthy instance. Ask an instance if the running HAProxy has not made the same check."""
@@ -128,7 +131,7 @@ class Balancer:
         text = (self.settings / "watcher.json").read_text(encoding="utf-8")
         settings, (known, _doubts) = json.loads(text), self.load_instances()
         if set(settings["backends"].values()) - known.keys():  # a changed route has its instances from the start
-            announced = Announced(settings, self.load_logins(settings), {}, False)
+            announced = Follower(settings, self.load_logins(settings), {}, False)
             announced.update()
             announced.close()
             known = {**announced.known, **known}
@@ -138,7 +141,7 @@ class Balancer:
         def list_servers(match: re.Match[str]) -> str:
             servers = known.get(settings["backends"][match[1]], {})
             return "".join(
-                f"  server {name} {address}:{name.rpartition(':')[2]} {CHECKS}\n"
+                f"  server {name} {describe_server(name, address, find_options(settings, match[1]))}\n"
                 for name, address in servers.items()
                 if (match[1], name) not in down
             )
@@ -174,13 +177,18 @@ class Balancer:
             os.kill(int(master), signal.SIGUSR1)
             wait_until(lambda: not os.path.exists(f"/proc/{master}"), FINISH)
 
-    def apply_instances(self, announced: Announced, version: str) -> None:
+    def apply_instances(self, announced: Follower, version: str) -> None:
         with self.connect() as runtime:
             if runtime.info.get("description") != version:  # during a reload, a backend may belong to another job
                 return
             present = runtime.list_servers()
             accepted = [
-                runtime.set_servers(backend, announced.known[source], present.get(backend, {}))
+                runtime.set_servers(
+                    backend,
+                    announced.known[source],
+                    present.get(backend, {}),
+                    find_options(announced.settings, backend),
+                )
                 for backend, source in announced.settings["backends"].items()
                 if source in announced.known
             ]
@@ -198,7 +206,7 @@ class Balancer:
             text, saved = path.read_text(encoding="utf-8"), ""
             settings = json.loads(text)
             logins = self.load_logins(settings)
-            announced = Announced(settings, logins, *self.load_instances())
+            announced = Follower(settings, logins, *self.load_instances())
             while path.read_text(encoding="utf-8") == text and self.load_logins(settings) == logins:
                 announced.update()
                 with contextlib.suppress(OSError):  # systemd starts HAProxy again

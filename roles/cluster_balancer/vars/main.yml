@@ -33,17 +33,8 @@ __cluster_balancer_about:
       service_section: "{{ __cluster_balancer_service_section }}"
       environment_file: /etc/default/cluster-balancer-watcher
       environment: {}
-      directories: {/usr/local/lib/cluster-balancer: *directory}
-      files:
-        /usr/local/lib/cluster-balancer/announced.py:
-          content: "{{ lookup('ansible.builtin.file', 'announced.py', rstrip=false) }}"
-          <<: &readable {owner: root, group: root, mode: "0644"}
-        /usr/local/lib/cluster-balancer/runtime.py:
-          content: "{{ lookup('ansible.builtin.file', 'runtime.py', rstrip=false) }}"
-          <<: *readable
-        /usr/local/lib/cluster-balancer/watcher.py:
-          content: "{{ lookup('ansible.builtin.file', 'watcher.py', rstrip=false) }}"
-          <<: *readable
+      directories: {/usr/local/lib/cluster-balancer: *directory, /usr/local/lib/cluster-balancer/announcements: *directory}
+      files: "{{ __cluster_balancer_watcher_files | combine('/usr/local/lib/cluster-balancer' | aurora.cluster._announcements_package) }}"
       programs: []
   settings: {path: /etc/default/cluster-balancer, form: flags, names: [status_port]}
   ask: {host: "{{ inventory_hostname }}", address: "{{ _common_address }}", setting: status_port, port: "{{ cluster_balancer_status_port }}"}
@@ -51,6 +42,13 @@ __cluster_balancer_about:
 __cluster_balancer_state: /var/lib/aurora-cluster-balancer
 __cluster_balancer_working: /etc/aurora-cluster/working-balancer.tar # exists only during a change
 __cluster_balancer_watcher: /usr/bin/python3 -B /usr/local/lib/cluster-balancer/watcher.py /etc/cluster-balancer {{ __cluster_balancer_state }}
+__cluster_balancer_watcher_files:
+  /usr/local/lib/cluster-balancer/runtime.py:
+    content: "{{ lookup('ansible.builtin.file', 'runtime.py', rstrip=false) }}"
+    <<: &readable {owner: root, group: root, mode: "0644"}
+  /usr/local/lib/cluster-balancer/watcher.py:
+    content: "{{ lookup('ansible.builtin.file', 'watcher.py', rstrip=false) }}"
+    <<: *readable
 __cluster_balancer_service_section:
   NoNewPrivileges: "yes"
   PrivateTmp: "yes"
@@ -84,6 +82,7 @@ __cluster_balancer_values:
   log: /dev/log
   routes: "{{ hostvars | aurora.cluster._routes(groups) }}"
   certificates: "{{ hostvars | aurora.cluster._balancer_certificates(groups, _common_certified, _common_secrets_directory) }}"
+  tcp_clients: "{{ hostvars | aurora.cluster._tcp_clients(groups) }}"
   status_address: "{{ _common_address }}"
   addresses: "{{ 'cluster_balancer_addresses' | aurora.cluster._read }}"
   port: "{{ 'cluster_balancer_port' | aurora.cluster._read }}"

@@ -11,6 +11,7 @@ from __future__ import annotations
 import contextlib
 import functools
 import json
+import logging
 import os
 import re
 import socket
@@ -24,8 +25,9 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from urllib.parse import parse_qs, urlsplit
 
-import announced
 import fetch  # plugins/module_utils/_look/fetch.py, which the role puts beside this file
+from announcements.reader import load_logins
+from announcements.targets import find_targets
 from prometheus_client import CONTENT_TYPE_LATEST, CollectorRegistry, generate_latest
 from prometheus_client.core import UntypedMetricFamily
 
@@ -158,7 +160,10 @@ class Exporter(BaseHTTPRequestHandler):
         try:
             if self.path == "/tasks":  # after an error, Prometheus keeps the last list
                 url = os.environ.get("ANNOUNCER_ENSEMBLE", "")
-                targets = announced.find_targets(url, os.environ.get("ANNOUNCER_PATH", ""))
+                login = os.environ.get("ANNOUNCER_LOGIN")
+                targets = find_targets(
+                    url, os.environ.get("ANNOUNCER_PATH", ""), load_logins(Path(login)) if login else []
+                )
                 kind, body = "application/json", json.dumps(targets).encode()
             else:
                 found = Figures(figures_of(url, url in urls_in(self.targets, self.targets.stat().st_mtime_ns)))
@@ -185,5 +190,7 @@ class Server(ThreadingHTTPServer):
 
 
 if __name__ == "__main__":
+    logging.basicConfig(format="%(message)s")
+    logging.getLogger("kazoo").setLevel(logging.ERROR)  # it logs each attempt to connect
     Exporter.targets = Path(sys.argv[2])
     Server(("127.0.0.1", int(sys.argv[1])), Exporter).serve_forever()

@@ -44,22 +44,26 @@ __cluster_monitoring_exporter:
   environment:
     ANNOUNCER_ENSEMBLE: "{{ __cluster_monitoring_announcing.ensemble }}"
     ANNOUNCER_PATH: "{{ __cluster_monitoring_announcing.path }}"
-  directories: {/usr/local/lib/cluster-exporter: {owner: root, group: root, mode: "0755"}}
+    ANNOUNCER_LOGIN: "{{ __cluster_monitoring_login_file | first | default(__cluster_monitoring_announcing.login) }}"
+  directories:
+    /usr/local/lib/cluster-exporter: &directory {owner: root, group: root, mode: "0755"}
+    /usr/local/lib/cluster-exporter/announcements: *directory
   files: "{{ {
     '/usr/local/lib/cluster-exporter/exporter.py': {'content': lookup('ansible.builtin.file', 'exporter.py', rstrip=false)}
       | combine(__cluster_monitoring_rights),
-    '/usr/local/lib/cluster-exporter/announced.py': {'content': lookup('ansible.builtin.file', 'announced.py', rstrip=false)}
-      | combine(__cluster_monitoring_rights),
-    '/usr/local/lib/cluster-exporter/znodes.py': {'content': lookup('ansible.builtin.file', __cluster_monitoring_znodes, rstrip=false)}
-      | combine(__cluster_monitoring_rights),
     '/usr/local/lib/cluster-exporter/fetch.py': {'content': lookup('ansible.builtin.file', __cluster_monitoring_fetch, rstrip=false)}
-      | combine(__cluster_monitoring_rights)} }}"
+      | combine(__cluster_monitoring_rights)}
+    | combine('/usr/local/lib/cluster-exporter' | aurora.cluster._announcements_package) }}"
+  user_files: "{{ __cluster_monitoring_login_file }}"
   programs: "{{ __cluster_monitoring_programs }}"
 # With which the collection's modules ask the daemons too.
 __cluster_monitoring_fetch: "{{ role_path }}/../../plugins/module_utils/_look/fetch.py"
-__cluster_monitoring_znodes: "{{ role_path }}/../../plugins/module_utils/_look/znodes.py"
 __cluster_monitoring_announcing: "{{ hostvars | aurora.cluster._announcing(groups) if groups['aurora_scheduler'] | default([])
-  else {'ensemble': '', 'path': ''} }}"
+  else {'ensemble': '', 'path': '', 'login': ''} }}"
+# The executors' login for ZooKeeper, if the user has set one: from mesos_slave_files, or else the file at the same path on this machine.
+__cluster_monitoring_login_source: "{{ hostvars | aurora.cluster._login_file(groups, __cluster_monitoring_announcing.login) }}"
+__cluster_monitoring_login_file: "{{ {'/etc/aurora-cluster/cluster-exporter-zookeeper.json': __cluster_monitoring_login_source
+  | combine({'owner': 'root', 'group': 'root', 'mode': '0600'})} if __cluster_monitoring_login_source else {} }}"
 
 __cluster_monitoring_prometheus:
   unit: cluster-prometheus.service
@@ -113,6 +117,7 @@ __cluster_monitoring_settings:
         - url: http://127.0.0.1:{{ cluster_monitoring_exporter_port }}/tasks
           refresh_interval: "{{ 'cluster_monitoring_interval' | aurora.cluster._read }}"
       sample_limit: 10000
+      body_size_limit: 10MB # Prometheus reads the whole response before it counts the samples
       # No job may set off or silence the cluster's alerts with a metric of the same name.
       metric_relabel_configs:
         - source_labels: [__name__]
@@ -148,9 +153,9 @@ __cluster_monitoring_ways: "{{ 'cluster_monitoring_alerts_to' | aurora.cluster._
 
 __cluster_monitoring_programs: "{{ cluster_monitoring_install_method | aurora.cluster.programs(cluster_monitoring_package_name,
   cluster_monitoring_package_version, __cluster_monitoring_dependencies) }}"
-# The entry point machine installs the node exporter, because a machine may have another one. web_config.py needs bcrypt.
+# The entry point machine installs the node exporter, because a machine may have another one. web_config.py needs bcrypt, and the exporter kazoo.
 __cluster_monitoring_dependencies: "{{ cluster_monitoring_package_dependencies | reject('match', __cluster_monitoring_node_exporter) | list
-  + (['python3-bcrypt'] if cluster_monitoring_install_method == 'package' or _common_secured else []) }}"
+  + (['python3-bcrypt'] if cluster_monitoring_install_method == 'package' or _common_secured else []) + ['python3-kazoo'] }}"
 __cluster_monitoring_node_exporter: prometheus-node-exporter($|[=/])
 __cluster_monitoring_service_section:
   NoNewPrivileges: "yes"
@@ -178,6 +183,10 @@ __cluster_monitoring_route_graphs:
     unit: ms
     lines:
       - query: topk(8, 1000 * max by (route) (haproxy_backend_response_time_average_seconds{route!=""}))
+  - title: Open connections
+    label: route
+    lines:
+      - query: topk(8, sum by (route) (haproxy_backend_current_sessions{route!=""}))
 __cluster_monitoring_cluster_graphs:
   - title: Tasks
     lines:

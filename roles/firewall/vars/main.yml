@@ -18,6 +18,7 @@ __firewall_admins: "{{ 'firewall_admin_cidrs' | aurora.cluster._read }}"
 __firewall_public: "{{ 'firewall_public_ports' | aurora.cluster._read + __firewall_balancer_ports }}"
 __firewall_balancer_ports: "{{ [] if 'cluster_balancer' not in group_names else ['cluster_balancer_port' | aurora.cluster._read]
   + (['cluster_balancer_https_port' | aurora.cluster._read] if 'cluster_balancer_certificates' | aurora.cluster._read else []) }}"
+__firewall_tcp_routes: "{{ hostvars | aurora.cluster._routes(groups) | selectattr('networks') if 'cluster_balancer' in group_names else [] }}"
 __firewall_teams: "{{ 'firewall_team_cidrs' | aurora.cluster._read }}"
 # What the clients need. Without TLS, these ports would show passwords or the output of all tasks.
 __firewall_team_ports: "{{ (([aurora_scheduler_tls_port | default(0)] if 'aurora_scheduler' in group_names else [])

@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import datetime
 import subprocess
 import time
 
@@ -11,8 +12,11 @@ from ansible.parsing.dataloader import DataLoader
 from ansible_collections.aurora.cluster.plugins.plugin_utils import _balancer, _certificates, _routes
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.balancers import check_own_addresses
 from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import Secrets, certificate_names
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes
 
 GROUPS = {"cluster_balancer": ["lb"], "zookeeper": ["zk"], "aurora_scheduler": ["s"], "mesos_slave": ["a", "b"]}
+TCP = {"job": "a/b/c", "protocol": "tcp", "listen": 6379}
 
 
 class Hostvars(dict):
@@ -48,6 +52,30 @@ def test_other_spellings_of_a_route_mean_the_same():
 
 
 @pytest.mark.parametrize(
+    ("written", "sent"),
+    [("Straße.test", "xn--strae-oqa.test"), ("βόλος.test", "xn--nxasmm1c.test"), ("ΒΌΛΟΣ.test", "xn--nxasmq6b.test")],
+)
+def test_a_host_name_is_encoded_as_clients_do_today(written, sent):
+    assert _routes.normalize_host(written) == sent
+
+
+def test_the_keys_of_a_route_are_read_as_people_type_them():
+    typed = {"job": "a/b/c", "timeout": "300", "sticky": "Yes", "retry": "false", "protocol": "HTTP"}
+    clean = {"job": "a/b/c", "timeout": 300, "sticky": True, "retry": False}
+    assert _routes.parse_routes({"*": typed}) == (_routes.parse_routes({"*": clean})[0], [])
+
+
+def test_agents_learn_the_routes_and_a_tcp_route_learns_the_machines():
+    balancer = {"cluster_balancer_routes": {"db": TCP, "*": {"job": "a/b/c", "port": "http"}}, "ansible_host": "alias"}
+    hostvars = Hostvars(lb=balancer | {"cluster_address": "10.0.0.1"}, a={"cluster_address": ["10.0.0.2", "fd00::2"]})
+    groups = GROUPS | {"aurora_cluster": ["lb", "a"]}
+    assert _routes.list_tcp_clients(hostvars, groups) == ["10.0.0.1", "10.0.0.2", "fd00::2"]
+    assert _routes.list_routed_jobs(hostvars, groups) == {
+        "a/b/c": {"*": {"port": "http", "protocol": "http"}, "db": {"port": "", "protocol": "tcp"}}
+    }
+
+
+@pytest.mark.parametrize(
     ("routes", "said"),
     [
         *(
@@ -58,6 +86,16 @@ def test_other_spellings_of_a_route_mean_the_same():
         ({"*": {"job": "a/b/c", "prot": "http"}}, "unknown key prot"),
         ({"*": {"job": "a/b/c", "port": 8080}}, "port must be the name"),
         ({"*": {"job": "a/b/c", "health": "health"}}, "health must be a path"),
+        *(({"*": {"job": "a/b/c", "timeout": value}}, "timeout must be") for value in ("5m", 0, 1.5, True, None)),
+        ({"*": {"job": "a/b/c", "sticky": "cookie"}}, "sticky must be true or false"),
+        ({"*": {"job": "a/b/c", "protocol": "udp"}}, "protocol must be one of http, grpc, tcp"),
+        ({"*": {"job": "a/b/c", "protocol": "grpc", "health": "/"}}, "health does not work with the protocol grpc"),
+        ({"db": {"job": "a/b/c", "listen": 6379}}, "listen does not work with the protocol http"),
+        ({"db": TCP | {"retry": False}}, "retry does not work with the protocol tcp"),
+        ({"db": {"job": "a/b/c", "protocol": "tcp"}}, "listen must be the port"),
+        ({"db": TCP | {"listen": 70000}}, "listen must be the port"),
+        ({"db": TCP | {"networks": ["10.0.0.1/8"]}}, "has host bits set"),
+        ({"*": TCP}, "give it a plain name"),
         ({"shop": "a/b/c", "SHOP/": "a/b/d"}, "another spelling"),
     ],
 )
@@ -78,6 +116,7 @@ def test_a_malformed_route_is_refused(routes, said):
         ({"backend_lines": ["retries 1\n balance  static-rr"]}, "use balance roundrobin"),
         ({"backend_lines": ["hash-type map-based"]}, "use hash-type consistent"),
         ({"port": 8190}, "are set to the same port"),
+        ({"routes": {"db": TCP, "cache": TCP}}, "routes.cache.listen and cluster_balancer_routes.db.listen are set"),
         ({"server_timeout": "60s"}, "cluster_balancer_server_timeout"),
         ({"certificates": {"shop": "shop.pem"}}, "is not the absolute path"),
         ({"certificates": {"shop": {"cert": "/a", "key": "/b"}}}, "expected authority"),
@@ -102,14 +141,26 @@ def test_preflight_checks_each_certificate_against_its_name_and_key(checked, fil
     assert "key.example.org: the key in" in key
 
 
-@pytest.mark.parametrize(("options", "said"), [("rsa:1024", "a key of 1024 bits"), ("rsa:2048 -sha1", "with SHA-1")])
 @pytest.mark.system
+@pytest.mark.parametrize(
+    ("options", "said"),
+    [("rsa-pss", "an RSA-PSS key"), ("rsa:1024", "a key of 1024 bits"), ("rsa:2048 -sha1", "with SHA-1")],
+)
 def test_preflight_refuses_a_certificate_that_haproxy_cannot_load(checked, files, options, said):
     command = f"openssl req -x509 -CA ca.crt -CAkey ca.key -newkey {options} -nodes -subj /CN=old -keyout - -out -"
     made = subprocess.run(command.split(), cwd=files, check=True, capture_output=True)
     (files / "old.pem").write_bytes(made.stdout)
     [problem] = checked(with_balancer(certificates={"*": f"{files}/old.pem"})).problems
     assert said in problem
+
+
+def test_preflight_refuses_a_certificate_that_is_not_valid_yet(checked, files):
+    key, start = _certificates.key((files / "shop.key").read_bytes()), datetime.datetime(2999, 1, 1)
+    name = x509.Name.from_rfc4514_string("CN=later")
+    later = x509.CertificateBuilder(name, name, key.public_key(), 1, start, start).sign(key, hashes.SHA256())
+    (files / "later.pem").write_text(_certificates.pem(later) + _certificates.pem(key))
+    [problem] = checked(with_balancer(certificates={"*": f"{files}/later.pem"})).problems
+    assert "keep the former certificate until then" in problem
 
 
 def test_preflight_warns_of_an_address_that_the_machine_lacks():

@@ -68,6 +68,11 @@ def test_where_nothing_is_everything_is_new_and_starts_at_once(component):
     assert rows(component, **looks) == dict.fromkeys(GROUP, ("new", "start"))
 
 
+def test_the_table_says_that_a_balancer_reloads():
+    row = {"component": "cluster_balancer", "host": "a", "state": "restart", "reason": "changed: routes.map"}
+    assert table.table([row])[1:] == ["cluster_balancer  a        reload  changed: routes.map", "1 member: 1 reload."]
+
+
 def test_clients_have_no_daemon():
     assert rows("devtools", a=member("devtools"))["a"] == ("same", "")
     assert rows("devtools", a=member("devtools", differs={"/etc/aurora/clusters.json": "content"}))["a"][0] == "install"

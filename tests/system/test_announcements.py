@@ -1,0 +1,73 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The package embedded/announcements, with a real ZooKeeper."""
+
+from __future__ import annotations
+
+import contextlib
+import socket
+from pathlib import Path
+
+import pytest
+from balancer import Balancer, free_port, until
+
+
+@pytest.fixture(scope="module")
+def package():
+    with pytest.MonkeyPatch.context() as patch:
+        patch.syspath_prepend(Path(__file__).parents[2] / "embedded")
+        import announcements.follower
+        import announcements.targets
+    return announcements
+
+
+@pytest.fixture(scope="module")
+def place(tmp_path_factory):
+    with contextlib.closing(Balancer(tmp_path_factory.mktemp("zk"))) as place:
+        place.start_zookeeper()
+        place.ensemble = f"127.0.0.1:{place.zk_port}"
+        yield place
+
+
+def follow(package, place, job, logins=()):
+    settings = {"ensemble": place.ensemble, "path": "/services", "ports": [[31000, 32000]], "reserved_ports": []}
+    return contextlib.closing(package.follower.Follower({**settings, "backends": {"a": job}}, [*logins], {}, False))
+
+
+def wait_for_servers(follower):
+    return until("the job is read", lambda: follower.update() or next(iter(follower.known.values()), None))
+
+
+def test_watcher_and_exporter_find_the_same_jobs_with_a_login(package, place, caplog):
+    acl, logins = place.log_in("me", "secret"), [("digest", "me:secret")]
+    place.announce("www/prod/open", 1, metrics=31001, marks={"shard": 0})
+    place.zk.create("/services/www/prod/closed", acl=acl)
+    place.announce("www/prod/closed", 1, acl=acl, metrics=31002, marks={"shard": 4})
+    found = package.targets.find_targets(place.ensemble, "/services", logins)
+    assert found[0] == {"targets": ["127.0.0.1:31002"], "labels": {"aurora_job": "www/prod/closed", "shard": "4"}}
+    with follow(package, place, "www/prod/closed:metrics", logins) as follower:
+        assert [*wait_for_servers(follower)] == found[0]["targets"]
+    assert package.targets.find_targets(place.ensemble, "/services", []) == found[1:] != []
+    assert "denies reading /services/www/prod/closed" in caplog.text
+
+
+def test_no_answer_and_a_refusal_are_not_taken_for_no_tasks(package, place, monkeypatch):
+    place.zk.create("/private", acl=place.log_in("me", "secret"))
+    with pytest.raises(OSError, match="NoAuthError"):
+        package.targets.find_targets(place.ensemble, "/private", [])
+    assert package.targets.find_targets(place.ensemble, "/unused", []) == []
+    monkeypatch.setattr(package.targets, "CONNECT", 0.2)
+    with pytest.raises(OSError, match="no ZooKeeper server answered"):
+        package.targets.find_targets(f"127.0.0.1:{free_port()}", "/services", [])
+
+
+def test_the_follower_recovers_when_the_name_of_zookeeper_resolves_again(package, place, monkeypatch):
+    def fail(*_words):
+        raise socket.gaierror(socket.EAI_AGAIN, "Temporary failure in name resolution")
+
+    place.announce("www/prod/web", 31003)
+    monkeypatch.setattr(package.follower, "RENEW", 2)
+    with monkeypatch.context() as outage:
+        outage.setattr(socket, "getaddrinfo", fail)
+        following = follow(package, place, "www/prod/web:")
+    with following as follower:
+        assert wait_for_servers(follower) == {"127.0.0.1:31003": "127.0.0.1"}
