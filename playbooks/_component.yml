@@ -6,7 +6,7 @@
 - name: Gather facts and plan the changes
   ansible.builtin.import_playbook: _look.yml
   vars:
-    components: &component ["{{ component }}"]
+    _run_components: &component ["{{ component }}"]
 
 - name: Write the hosts files
   ansible.builtin.import_playbook: hosts.yml
@@ -17,4 +17,4 @@
 - name: Check the ensemble members
   ansible.builtin.import_playbook: verify.yml
   vars:
-    components: *component
+    _run_components: *component

@@ -1,14 +1,14 @@
 ---
-# Imported by the playbooks that change something, with `components` where it is not all of them, with `operation` where it may change what
-# a daemon is (`operation` of each role's identity, in its vars/main.yml), and with `restart` where members are restarted as they are.
+# Imported by the playbooks that change something, with `_run_components` where it is not all of them, with `_run_operation` where it may change what
+# a daemon is (`operation` of each role's identity, in its vars/main.yml), and with `_run_restart` where members are restarted as they are.
 # A run that has something to do then holds the lock on the cluster until its last play gives it back (verify.yml, or tasks/unlock.yml);
-# `changes` says whether it has where the plan does not, and `planned: false` that nothing of the plan is carried out, so that nothing in it is refused.
-# With `shown: false` the plan is not shown either, because a playbook has another one.
+# `_run_changes` says whether it has where the plan does not, and `_run_planned: false` that nothing of the plan is carried out, so that nothing in it is
+# refused. With `_run_shown: false` the plan is not shown either, because a playbook has another one.
 - name: Detect the monitoring machine
   ansible.builtin.import_playbook: _monitored.yml
 
 - name: Gather the remaining facts
-  hosts: "{{ groups['aurora_cluster'] | default([]) | aurora.cluster._unseen(hostvars | default({}), groups, __components, operation | default('')) | list
+  hosts: "{{ groups['aurora_cluster'] | default([]) | aurora.cluster._unseen(hostvars | default({}), groups, __components, _run_operation | default('')) | list
     | default('all:!all', true) | aurora.cluster.preloaded }}"
   gather_facts: false
   # Components differ from machine to machine: in step, the machines would look one component after another.
@@ -16,7 +16,7 @@
   become: true
   tags: [always]
   vars:
-    __components: "{{ components | default('all' | aurora.cluster._components) }}"
+    __components: "{{ _run_components | default('all' | aurora.cluster._components) }}"
   tasks:
     # Not one task for each component, because every machine would skip most of them.
     # `components` may come from a fact, which exists only now: so a machine of this play may have nothing to look at.
@@ -25,7 +25,7 @@
         name: aurora.cluster.{{ __component }}
         tasks_from: look
         rolespec_validate: false
-      loop: "{{ ([inventory_hostname] | aurora.cluster._unseen(hostvars, groups, __components, operation | default('')))
+      loop: "{{ ([inventory_hostname] | aurora.cluster._unseen(hostvars, groups, __components, _run_operation | default('')))
         .get(inventory_hostname, []) }}"
       loop_control: {loop_var: __component}
 
@@ -37,9 +37,9 @@
   become: true
   tags: [always]
   vars: &changes
-    __components: "{{ components | default('all' | aurora.cluster._components) }}"
-    __refusals: "{{ __aurora_cluster_plan.refusals if planned | default(true) else [] }}"
-    __changes: "{{ changes | default(__aurora_cluster_plan.to_do) and not ansible_check_mode }}"
+    __components: "{{ _run_components | default('all' | aurora.cluster._components) }}"
+    __refusals: "{{ __aurora_cluster_plan.refusals if _run_planned | default(true) else [] }}"
+    __changes: "{{ _run_changes | default(__aurora_cluster_plan.to_do) and not ansible_check_mode }}"
   tasks:
     # The strategy above lets the other machines go on when one fails.
     - name: Fail if a machine could not be inspected
@@ -54,15 +54,15 @@
     - name: Plan the changes
       ansible.builtin.set_fact:
         __aurora_cluster_plan: "{{ hostvars | aurora.cluster.cluster_plan(groups, ansible_play_hosts, __components,
-          dict(__components | product(['requested'])) if restart | default(false) else {}, operation | default(''),
-          operation | default('') == 'resize' and 'resize_gone' | aurora.cluster._read) }}"
+          dict(__components | product(['requested'])) if _run_restart | default(false) else {}, _run_operation | default(''),
+          _run_operation | default('') == 'resize' and 'resize_gone' | aurora.cluster._read) }}"
         __aurora_cluster_planned: "{{ now().timestamp() }}"
       run_once: true
 
     - name: Show the plan
       aurora.cluster.show:
         lines: "{{ __aurora_cluster_plan.table }}"
-      when: __components | length > 0 and shown | default(true)
+      when: __components | length > 0 and _run_shown | default(true)
       run_once: true
 
     - name: Determine whether this run needs the cluster lock

@@ -1,5 +1,5 @@
 ---
-# After _look.yml. `monitors` are the machines whose monitoring is updated, and `exporter_hosts` are the machines that get a node exporter.
+# After _look.yml. `_run_monitors` are the machines whose monitoring is updated, and `_run_exporter_hosts` are the machines that get a node exporter.
 - name: Deploy monitoring
   hosts: "{{ ([__exporters, __monitors] | reject('string') | flatten | unique) | default('all:!all', true) }}"
   gather_facts: false
@@ -7,9 +7,9 @@
   become: true
   vars:
     # Each is a list, or a pattern that matches nothing.
-    __exporters: "{{ exporter_hosts | default(hostvars | default({}) | aurora.cluster._hosts_needing_exporter)
+    __exporters: "{{ _run_exporter_hosts | default(hostvars | default({}) | aurora.cluster._hosts_needing_exporter)
       if groups['cluster_monitoring'] | default([]) else [] }}"
-    __monitors: "{{ monitors | default(hostvars | default({}) | aurora.cluster.plan_hosts('cluster_monitoring', ['start', 'roll'])) }}"
+    __monitors: "{{ _run_monitors | default(hostvars | default({}) | aurora.cluster.plan_hosts('cluster_monitoring', ['start', 'roll'])) }}"
   tasks:
     - name: Install and start the node exporter
       ansible.builtin.include_role:

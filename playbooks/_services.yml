@@ -1,6 +1,6 @@
 ---
 # After _look.yml: the components that need no play of their own (SERVICES in _components.py), one machine at a time.
-# `step` is another entry point of their roles than main.
+# `_run_step` is another entry point of their roles than main.
 - name: Update the other services
   hosts: "{{ [__changed, __checked] | reject('string') | flatten | unique | default('all:!all', true) }}"
   gather_facts: false

@@ -6,3 +6,5 @@
 
 - name: Import the playbook
   ansible.builtin.import_playbook: _agents.yml
+  vars:
+    _run_step: "{{ step }}"

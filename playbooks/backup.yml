@@ -38,7 +38,7 @@
 - name: Back up the cluster
   ansible.builtin.import_playbook: _save.yml
   vars:
-    answering: *answering
+    _run_answering: *answering
 
 - name: Finish the run
   hosts: *answering

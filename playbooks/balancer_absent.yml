@@ -13,9 +13,9 @@
     - name: Plan the removal
       ansible.builtin.import_tasks: tasks/plan_removal.yml
       vars:
-        removed_components: [cluster_balancer]
-        removed_anywhere: [cluster_balancer]
-        removed_packages: []
+        _run_removed_components: [cluster_balancer]
+        _run_removed_anywhere: [cluster_balancer]
+        _run_removed_packages: []
 
     - name: Lock the cluster
       ansible.builtin.import_tasks: tasks/lock.yml

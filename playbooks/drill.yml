@@ -15,8 +15,8 @@
       ansible.builtin.import_tasks: tasks/choose.yml
       vars:
         choice: drill_failures
-        choices: "{{ usual + ['reboot'] }}"
-        usual: [zookeeper-leader, master-leader, scheduler-leader, scheduler, agent, cut-off, zookeeper-majority, disk]
+        choices: "{{ _run_usual + ['reboot'] }}"
+        _run_usual: [zookeeper-leader, master-leader, scheduler-leader, scheduler, agent, cut-off, zookeeper-majority, disk]
 
     - name: Require confirmation
       ansible.builtin.import_tasks: tasks/confirm.yml

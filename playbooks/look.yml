@@ -6,3 +6,10 @@
 
 - name: Import the playbook
   ansible.builtin.import_playbook: _look.yml
+  vars:
+    _run_changes: "{{ changes }}"
+    _run_components: "{{ components }}"
+    _run_operation: "{{ operation }}"
+    _run_planned: "{{ planned }}"
+    _run_restart: "{{ restart }}"
+    _run_shown: "{{ shown }}"

@@ -30,7 +30,7 @@
 - name: Gather facts about the monitoring services
   ansible.builtin.import_playbook: _look.yml
   vars:
-    components: [cluster_monitoring]
+    _run_components: [cluster_monitoring]
 
 - name: Write the hosts files
   ansible.builtin.import_playbook: hosts.yml
@@ -38,12 +38,12 @@
 - name: Deploy monitoring
   ansible.builtin.import_playbook: _monitoring.yml
   vars:
-    exporter_hosts: "{{ groups['aurora_cluster'] }}"
+    _run_exporter_hosts: "{{ groups['aurora_cluster'] }}"
 
 - name: Finish the run
   ansible.builtin.import_playbook: verify.yml
   vars:
-    components: [cluster_monitoring]
+    _run_components: [cluster_monitoring]
 
 - name: Test the receiver of alerts
   hosts: "{{ hostvars | default({}) | aurora.cluster._testing_alerts(groups) | default('all:!all', true) }}"

@@ -13,8 +13,8 @@
     - name: Plan the removal
       ansible.builtin.import_tasks: tasks/plan_removal.yml
       vars:
-        removed_components: [cluster_monitoring]
-        removed_packages: [prometheus-node-exporter]
+        _run_removed_components: [cluster_monitoring]
+        _run_removed_packages: [prometheus-node-exporter]
 
     - name: Lock the cluster
       ansible.builtin.import_tasks: tasks/lock.yml

@@ -6,7 +6,7 @@
 - name: Plan the changes
   ansible.builtin.import_playbook: _look.yml
   vars:
-    changes: false
+    _run_changes: false
 
 - name: Report pending changes through the exit code
   hosts: localhost,all

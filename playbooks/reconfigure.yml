@@ -10,8 +10,8 @@
 - name: Gather facts about the Mesos agents
   ansible.builtin.import_playbook: _look.yml
   vars:
-    components: [mesos_slave]
-    operation: reconfigure
+    _run_components: [mesos_slave]
+    _run_operation: reconfigure
 
 - name: Plan the drains
   hosts: "{{ hostvars | default({}) | aurora.cluster.plan_hosts('mesos_slave', 'renew') }}"
@@ -35,4 +35,4 @@
 - name: Check the Mesos agents
   ansible.builtin.import_playbook: verify.yml
   vars:
-    components: [mesos_slave]
+    _run_components: [mesos_slave]

@@ -6,9 +6,9 @@
 - name: Gather facts about the Mesos masters
   ansible.builtin.import_playbook: _look.yml
   vars:
-    components: [mesos_master]
-    changes: true
-    planned: false
+    _run_components: [mesos_master]
+    _run_changes: true
+    _run_planned: false
 
 - name: Drain the Mesos agents being removed
   hosts: "{{ hostvars | default({}) | aurora.cluster._lock_hosts(groups, '__aurora_cluster_plan') }}"

@@ -20,8 +20,8 @@
 - name: Gather facts and plan the changes
   ansible.builtin.import_playbook: _look.yml
   vars:
-    components: "{{ __aurora_cluster_chosen }}"
-    restart: true
+    _run_components: "{{ __aurora_cluster_chosen }}"
+    _run_restart: true
 
 - name: Follow changed addresses
   hosts: aurora_cluster
@@ -36,9 +36,9 @@
 - name: Restart the components in order
   ansible.builtin.import_playbook: _in_order.yml
   vars:
-    step: restart
+    _run_step: restart
 
 - name: Check the running cluster
   ansible.builtin.import_playbook: verify.yml
   vars:
-    components: "{{ __aurora_cluster_chosen }}"
+    _run_components: "{{ __aurora_cluster_chosen }}"

@@ -6,3 +6,5 @@
 
 - name: Import the playbook
   ansible.builtin.import_playbook: _save.yml
+  vars:
+    _run_answering: "{{ answering }}"

@@ -39,9 +39,9 @@
 - name: Gather facts from all machines
   ansible.builtin.import_playbook: _look.yml
   vars:
-    changes: false
-    planned: false
-    shown: false
+    _run_changes: false
+    _run_planned: false
+    _run_shown: false
 
 - name: Plan the updates
   hosts: aurora_cluster

@@ -5,3 +5,5 @@ minor_changes:
   - >-
     ``make test`` needs only Python, ``make`` and ``git``, and no root. ``make test-all`` runs all that ``make test`` ran before.
     ``make up`` checks its rights before it installs or builds anything.
+bugfixes:
+  - Variables of other roles, such as ``restart``, ``components`` or ``operation``, no longer change what a playbook does.

@@ -1,11 +1,11 @@
 ---
-# One member's turn, by the entry point `step` of its role, or main. After one that failed nobody has a turn any more.
+# One member's turn, by the entry point `_run_step` of its role, or main. After one that failed nobody has a turn any more.
 - name: Update the member and report any failure
   block:
     - name: Update the member
       ansible.builtin.include_role:
         name: aurora.cluster.{{ component }}
-        tasks_from: "{{ step | default('main') }}"
+        tasks_from: "{{ _run_step | default('main') }}"
         rolespec_validate: false # preflight has
   rescue:
     - name: Report the failure and how to roll back

@@ -1,10 +1,10 @@
 ---
-# Shows what is removed of `removed_components`, and what stays because it is the user's. `removed_packages` limits the packages.
+# Shows what is removed of `_run_removed_components`, and what stays because it is the user's. `_run_removed_packages` limits the packages.
 - name: Check what this collection installed
   aurora.cluster.component_facts:
     role: "{{ item }}"
   # Those of `removed_anywhere` may be on a machine outside their group. The inventory need not name the machine of monitoring.
-  loop: "{{ removed_components | select('in', group_names + removed_anywhere | default(['cluster_monitoring'])) }}"
+  loop: "{{ _run_removed_components | select('in', group_names + _run_removed_anywhere | default(['cluster_monitoring'])) }}"
   check_mode: false
 
 - name: Check which packages are needed by other packages
@@ -12,7 +12,7 @@
     packages: "{{ __removable }}"
   vars:
     __ours: "{{ (ansible_facts | aurora.cluster._our_software).packages }}"
-    __removable: "{{ __ours | select('in', removed_packages | default(__ours)) }}"
+    __removable: "{{ __ours | select('in', _run_removed_packages | default(__ours)) }}"
   when: __removable | length > 0
   check_mode: true
   changed_when: false
@@ -20,6 +20,6 @@
 
 - name: Show the plan
   aurora.cluster.show:
-    lines: "{{ hostvars | aurora.cluster._removal_plan(ansible_play_hosts, removed_components, _common_with_data | default(false),
-      removed_packages | default(none)) }}"
+    lines: "{{ hostvars | aurora.cluster._removal_plan(ansible_play_hosts, _run_removed_components, _common_with_data | default(false),
+      _run_removed_packages | default(none)) }}"
   run_once: true

@@ -1,10 +1,10 @@
 ---
-# Stops the machine's daemons, those first that need others, except `stay`. Tasks run on, and so do the observer and the load balancer, which hold nothing.
+# Stops the machine's daemons, those first that need others, except `_run_stay`. Tasks run on, and so do the observer and the load balancer, which hold nothing.
 - name: "Stop the daemons on {{ inventory_hostname }}"
   ansible.builtin.systemd_service:
     name: "{{ item }}.service"
     state: stopped
-  loop: "{{ inventory_hostname | aurora.cluster.cluster_units(groups, hostvars) | reject('in', ['ssh', 'thermos'] + stay | default([]))
+  loop: "{{ inventory_hostname | aurora.cluster.cluster_units(groups, hostvars) | reject('in', ['ssh', 'thermos'] + _run_stay | default([]))
     | reject('match', 'cluster-balancer') | reverse }}"
   when: item ~ '.service' in __there
   vars:

@@ -165,7 +165,10 @@ def test_nothing_is_planned_without_a_machine(tmp_path):
 def test_components_of_a_fact_may_be_on_other_machines(tmp_path):
     """Such a fact does not exist when Ansible chooses the play's machines (secure.yml)."""
     set_fact = {"hosts": "all", "gather_facts": False, "tasks": [{"ansible.builtin.set_fact": {"found": ["devtools"]}}]}
-    look = {"ansible.builtin.import_playbook": str(ROOT / "playbooks/_look.yml"), "vars": {"components": "{{ found }}"}}
+    look = {
+        "ansible.builtin.import_playbook": str(ROOT / "playbooks/_look.yml"),
+        "vars": {"_run_components": "{{ found }}"},
+    }
     (tmp_path / "look.yml").write_text(json.dumps([set_fact, look]))
     result = play(
         tmp_path,

@@ -29,7 +29,7 @@ def test_the_reason_stands_below_the_problem(tmp_path):
     machine = {"zk1.invalid": {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}}
     inventory = {"aurora_cluster": {"children": {"zookeeper": {"hosts": machine}}}}
     (tmp_path / "inventory.yml").write_text(yaml.safe_dump(inventory))
-    given = {"components": ["zookeeper"], "__election": 0, "ansible_become": False}
+    given = {"_run_components": ["zookeeper"], "__election": 0, "ansible_become": False}
     done = run_ansible(
         ["ansible-playbook", "-i", tmp_path / "inventory.yml", "playbooks/verify.yml", "-e", json.dumps(given)],
         cwd=ROOT,
