@@ -15,7 +15,7 @@ RECORDED = [json.loads(line) for line in Path(__file__).with_name("apibeta.jsonl
 
 
 def test_every_answer_is_that_of_the_release_before(server):
-    server.scheduler.store.tasks.clear()
+    server.scheduler.store.delete(*server.scheduler.store.tasks)
     server.scheduler.backup = lambda: "scheduler-backup-X"
     known = {}
     for step in RECORDED:

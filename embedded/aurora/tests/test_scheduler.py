@@ -11,6 +11,7 @@ import time
 import pytest
 from aurora.common import mesos
 from aurora.scheduler import flags, updates
+from aurora.scheduler.task_table import TaskTable
 from conftest import words
 
 
@@ -47,7 +48,7 @@ class Memory:
     framework_id = "framework"
 
     def __init__(self):
-        self.tasks = {}
+        self.tasks = TaskTable()
         self.tables = {"tasks": self.tasks, "hosts": {}, "updates": {}, "history": {}, "crons": {}, "quotas": {}}
 
     def put(self, name, value, table="tasks"):
@@ -55,7 +56,7 @@ class Memory:
 
     def add(self, tasks, lock):
         with lock:  # as the real one: a test's own thread may be looking at them
-            self.tasks.update({task["assignedTask"]["taskId"]: task for task in tasks})
+            self.tasks.add({task["assignedTask"]["taskId"]: task for task in tasks})
 
     def delete(self, name, table="tasks"):
         del self.tables[table][name]

@@ -7,6 +7,7 @@ import time
 
 import pytest
 import test_commands
+from aurora.scheduler.task_table import TaskTable
 from test_commands import JOB, JOBS, KEY, ok
 from test_scheduler import Memory, report
 
@@ -196,7 +197,7 @@ def test_update_survives_its_scheduler(aurora, run, world):
     world.turns(3)
     old, kept = world.scheduler, Memory()
     kept.tables = json.loads(json.dumps(old.store.tables))
-    kept.tasks = kept.tables["tasks"]
+    kept.tasks = kept.tables["tasks"] = TaskTable(kept.tables["tasks"])
     world.scheduler = aurora.scheduler.Scheduler(old.flags, kept, None, "h2", "http://h2/scheduler")
     world.turns()
     assert "not change instances: [0-4]" in ok(run("job", "diff", KEY, "jobs.aurora"))
@@ -233,7 +234,8 @@ def test_updates_are_kept_as_long_as_their_job(run, world):
     assert len(ok(run("update", "list", KEY)).splitlines()) == 3
     world.scheduler.prune()
     assert len(world.scheduler.updates.known) == 1
-    world.scheduler.store.tasks.clear()
+    for name in [*world.scheduler.store.tasks]:
+        world.scheduler.store.delete(name)
     world.scheduler.prune()
     assert ok(run("update", "list", KEY)) == ""
 

@@ -27,7 +27,7 @@ def find(scheduler, query):
     wanted = {
         name: {*value} if isinstance(value, list) else {value} for name, value in query.items() if value is not None
     }
-    return matching(scheduler.store.tasks.values(), wanted)
+    return matching(scheduler.store.tasks.narrow(wanted), wanted)
 
 
 # What /apibeta has: name -> function of the scheduler and the call's arguments; it gives the answer or raises Refused

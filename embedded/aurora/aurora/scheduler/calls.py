@@ -34,7 +34,7 @@ def find(scheduler: Scheduler, query: Fields) -> list[Fields]:
     if "jobKeys" in given:
         given["jobKeys"] = [path_of(key) for key in given["jobKeys"]]
     wanted = {name: {value} if isinstance(value, str) else {*value} for name, value in given.items()}
-    found = [*matching(scheduler.store.tasks.values(), wanted)]
+    found = [*matching(scheduler.store.tasks.narrow(wanted), wanted)]
     found.sort(key=lambda t: (path_of(job_of(t)), t["assignedTask"]["instanceId"], t["taskEvents"][0]["timestamp"]))
     return found[first : first + most if most > 0 else None]
 
