@@ -10,7 +10,7 @@ from ...common.reasons import summarize_reason
 from ...common.states import KEY, TERMINAL
 from ..clusters import clusters
 from ..exit_codes import BAD_PARAMETER, FAILED, TIMEOUT, Exit, tell, wait
-from .command import ACTIVE, Command, Task, group_by_instance, instance_of, last_event, moment, spans
+from .command import ACTIVE, Command, Task, group_by_instance, id_of, instance_of, is_service, last_event, moment, spans
 from .terminal import make_safe
 
 SETTLED = ("RUNNING", "KILLING", "RESTARTING", "PREEMPTING", "DRAINING", "PARTITIONED", *TERMINAL)
@@ -84,6 +84,17 @@ def open_(command: Command) -> None:
     webbrowser.open_new_tab(page)
 
 
+def fetch_shown(command: Command, key: dict[str, str]) -> list[Task]:
+    """Return the tasks that `job status` needs. Of a running service's ended tasks, --brief needs only the failures."""
+    if command.options.brief:
+        active = command.tasks(key, statuses=ACTIVE)
+        if any(map(is_service, active)):
+            failed = command.tasks(key, statuses=["FAILED"], instanceIds=[*{*map(instance_of, active)}])
+            names = {*map(id_of, active)}  # one may have failed between the two requests
+            return active + [task for task in failed if id_of(task) not in names]
+    return command.tasks(key, "getTasksStatus" if command.options.write_json else "getTasksWithoutConfigs")
+
+
 def status(command: Command) -> None:
     if command.options.brief and command.options.write_json:
         raise Exit(BAD_PARAMETER, "--brief and --write-json cannot be combined")
@@ -91,9 +102,8 @@ def status(command: Command) -> None:
     keys = [dict(zip(KEY, command.parts, strict=True))] if exact else command.matching(command.api)
     jobs: list[dict[str, Any]] = []
     idle = []
-    call = "getTasksStatus" if command.options.write_json else "getTasksWithoutConfigs"
     for key in keys:
-        if tasks := command.tasks(key, call):
+        if tasks := fetch_shown(command, key):
             reasons = command.reasons(key) if any(task["status"] == "PENDING" for task in tasks) else {}
             for task in tasks:
                 task["taskEvents"] = sorted(task["taskEvents"], key=lambda event: event["timestamp"])

@@ -16,7 +16,18 @@ from ...common.states import TERMINAL
 from ..exit_codes import AUTH, BAD_CONFIG, BAD_PARAMETER, FAILED, Exit, tell
 from ..log_files import Log
 from ..observers import Observer
-from .command import Command, Task, created, group_by_instance, id_of, instance_of, is_service, last_event, spans
+from .command import (
+    ACTIVE,
+    Command,
+    Task,
+    created,
+    group_by_instance,
+    id_of,
+    instance_of,
+    is_service,
+    last_event,
+    spans,
+)
 from .terminal import Lines, make_safe
 from .updates import GOING, summaries
 
@@ -131,11 +142,50 @@ class Job:
         self.stream = "stderr" if self.options.stderr else "stdout"
         self.code, self.several = 0, False
         self.note: Callable[[int, str], None] = lambda instance, text: tell(make_safe(f"Instance {instance}: {text}"))
-        self.refresh()
+        self.update = self.fetch_update() if self.options.follow else []
+        self.keep(self.fetch_all() if self.options.previous or self.options.follow else self.fetch_newest())
+
+    def keep(self, tasks: list[Task]) -> None:
+        self.tasks = {id_of(task): task for task in sorted(tasks, key=created)}
+        self.scheduler = self.command.api.leader()
+
+    def fetch_update(self) -> list[Any]:
+        """Return the summary of the job's latest update, if there is one."""
+        return summaries(self.command, jobKey=self.command.job, limit=1)
+
+    def fetch_all(self) -> list[Task]:
+        return self.command.tasks(instanceIds=self.command.instances or [])
+
+    def fetch_active(self) -> list[Task]:
+        return self.command.tasks(instanceIds=self.command.instances or [], statuses=ACTIVE)
+
+    def fetch_again(self, tasks: list[Task], instances: set[int]) -> list[Task]:
+        """Return the tasks, with the whole history in place of what they have of these instances."""
+        history = self.command.tasks(instanceIds=sorted(instances)) if instances else []  # none would mean all
+        return [task for task in tasks if instance_of(task) not in instances] + history
+
+    def fetch_newest(self) -> list[Task]:
+        """Return the active tasks, and the ended tasks of those instances whose newest output may be in one of them."""
+        active = self.fetch_active()
+        if not self.command.instances and not any(map(is_service, active)):
+            return self.fetch_all()  # only the ended tasks tell which instances the job has
+        shown = {*(self.command.instances or map(instance_of, active))}
+        return self.fetch_again(active, shown - {instance_of(task) for task in active if has_started(task)})
 
     def refresh(self) -> None:
-        found = sorted(self.command.tasks(instanceIds=self.command.instances or []), key=created)
-        self.tasks, self.scheduler = {id_of(task): task for task in found}, self.command.api.leader()
+        """Ask for ended tasks only where one may have ended since the last look."""
+        before, self.update = self.update, self.fetch_update()
+        is_updating = any(update["state"]["status"] in GOING for update in self.update)
+        active = self.fetch_active()
+        was = {(instance_of(task), name) for name, task in self.tasks.items() if task["status"] not in TERMINAL}
+        changed = {instance for instance, _name in was ^ {(instance_of(task), id_of(task)) for task in active}}
+        is_new_run = changed and not any(map(is_service, active))
+        # An update or a cron schedule can start an instance that has ended again by the next look.
+        if is_updating or before != self.update or is_new_run or not active:
+            self.keep(self.fetch_all())
+        else:
+            ended = [task for task in self.tasks.values() if task["status"] in TERMINAL]
+            self.keep(self.fetch_again(ended + active, changed))
 
     def fail(self, instance: int, error: Exit) -> None:
         self.note(instance, str(error))
