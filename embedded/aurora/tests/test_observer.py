@@ -15,7 +15,7 @@ import pytest
 from aurora.common import web
 from aurora.executor import job, task
 from aurora.executor.settings import Settings
-from aurora.observer import files, observer, records, usage
+from aurora.observer import files, index, observer, records, usage
 from aurora.protocol import wire
 from conftest import get
 
@@ -92,7 +92,7 @@ def ask(tmp_path, monkeypatch):
     pages = observer.Observer.templates
     style = jinja2.DictLoader({"page.css": ""})  # which only a package has
     monkeypatch.setattr(pages, "loader", jinja2.ChoiceLoader([pages.loader, style]))
-    server = web.Server(("127.0.0.1", 0), type("Handler", (observer.Observer,), {"root": str(tmp_path)}))
+    server = web.Server(("127.0.0.1", 0), type("Handler", (observer.Observer,), {"index": index.Index(tmp_path)}))
     threading.Thread(target=server.serve_forever, daemon=True).start()
 
     def run(path, status=200, **headers):

@@ -21,17 +21,25 @@ AGENT_LOGINS = "/etc/aurora-cluster/mesos-agent-credentials.json"
 ESTABLISHED = "01"  # in /proc/net/tcp
 
 
+class Owner(NamedTuple):
+    role: str
+    private: bool  # the role was declared when the task started
+
+
+def find_owner(run: Path, task: Record) -> Owner:
+    return Owner(str(task.get("job") or task["user"]).partition("/")[0], os.path.lexists(run / job_roles.PRIVATE))
+
+
 class Viewer(NamedTuple):
     """With `login`, the viewer sees only `roles`. Without one, the viewer sees all but `roles`, which are the declared roles."""
 
     roles: frozenset[str]
     login: str = ""
 
-    def sees(self, run: Path, task: Record) -> bool:
-        role = str(task.get("job") or task["user"]).partition("/")[0]
+    def sees(self, owner: Owner) -> bool:
         if self.login:
-            return role in self.roles
-        return role not in self.roles and not os.path.lexists(run / job_roles.PRIVATE)
+            return owner.role in self.roles
+        return owner.role not in self.roles and not owner.private
 
     def refuse(self) -> web.Problem:
         return web.Problem(403, f"{self.login} is not a member of this task's role") if self.login else ask_for_login()

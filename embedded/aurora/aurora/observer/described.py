@@ -3,7 +3,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from typing import Any
 
 from .records import Record
@@ -11,11 +10,6 @@ from .usage import Used
 
 PAGE = 20  # tasks in one answer
 SETS = {"active": ("RUNNING",), "finished": ("SUCCESS", "FAILED", "KILLED", "LOST")}
-
-
-def choose(records: Iterable[Record], which: str) -> list[Record]:
-    """Return the active or the finished ones, or all."""
-    return [record for record in records if which not in SETS or record["state"] in SETS[which]]
 
 
 def state(record: Record) -> str:

@@ -21,6 +21,7 @@ Record = dict[str, Any]
 CHECKPOINT = {"taskId", "state", "user", "started", "processes"}  # what one has at least
 TOUCHED = 60  # seconds after which a running task of Aurora's executor has been left alone; it says so every 15
 LIMIT = 64 * 1024 * 1024  # bytes of a file that are read
+PREFIX = "thermos-"  # of an executor's id, before the task's
 ENDED = ("SUCCESS", "FAILED", "KILLED", "LOST")
 
 
@@ -84,7 +85,7 @@ def read_upstream(run: Path) -> Record:
     if task["state"] == "RUNNING" and time.time() - touched > TOUCHED:
         task["state"] = "LOST"
     described.pop("processes")
-    return {**task, "task": described, "processes": [*processes.values()]}
+    return {**task, "touched": touched, "task": described, "processes": [*processes.values()]}
 
 
 def split(data: bytes) -> list[Record]:
@@ -114,15 +115,40 @@ def follow(process: Record, status: Record) -> None:
     process["code"] = process["runs"][-1]["code"]
 
 
-def tasks(root: str | Path) -> dict[str, tuple[Path, Record]]:
-    """Return task id -> (directory of its run, record), the newest first."""
-    found = {}
-    for run in Path(root).glob("slaves/*/frameworks/*/executors/thermos-*/runs/*"):
-        if run.is_symlink():  # `latest` is one
-            continue
+def list_directories(root: str | Path) -> list[Path]:
+    """Return the directories in which Mesos makes one directory for each executor."""
+    agents = [agent for agent in Path(root).glob("slaves/*") if agent.name != "latest"]  # a link to one of the others
+    return [directory for agent in agents for directory in agent.glob("frameworks/*/executors")]
+
+
+def read_executor(executor: str | Path) -> tuple[Path, Record] | None:
+    """Return (directory of its run, record) of an executor's task, if the task has a checkpoint."""
+    try:
+        with os.scandir(f"{executor}/runs") as entries:
+            runs = [Path(entry) for entry in entries if not entry.is_symlink()]  # `latest` is one
+    except (OSError, ValueError):  # also for an id that no file can have
+        return None
+    found = []
+    for run in runs:
         try:
             task = read_upstream(run) if os.path.isdir(run / "checkpoints/checkpoints") else read(run)
-            found[task["taskId"]] = (run, task)
+            task |= {"started": float(task["started"]), "state": str(task["state"])}  # lists are sorted by them
+            found.append((run, task))
         except (OSError, ValueError, TypeError, KeyError, AttributeError):
             log.debug("no readable checkpoint in %s yet", run, exc_info=True)
-    return dict(sorted(found.items(), key=lambda item: -item[1][1]["started"]))
+    return max(found, key=lambda one: one[1]["started"], default=None)
+
+
+def find(root: str | Path, task_id: str) -> tuple[Path, Record] | None:
+    """Return one task, without looking at any other."""
+    if "/" in task_id:
+        return None
+    found = (read_executor(directory / f"{PREFIX}{task_id}") for directory in list_directories(root))
+    return next(filter(None, found), None)
+
+
+def tasks(root: str | Path) -> dict[str, tuple[Path, Record]]:
+    """Return task id -> (directory of its run, record) of all tasks, the newest first."""
+    executors = [executor for directory in list_directories(root) for executor in directory.glob(f"{PREFIX}*")]
+    found = sorted(filter(None, map(read_executor, executors)), key=lambda one: -one[1]["started"])
+    return {task["taskId"]: (run, task) for run, task in found}

@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 TICKS, PAGE = os.sysconf("SC_CLK_TCK"), os.sysconf("SC_PAGE_SIZE")
+FRESH = 1  # seconds for which requests share one scan of /proc
 
 
 class Used(NamedTuple):
@@ -50,6 +51,9 @@ class Meter:
         self.seconds: dict[int, float] = {}
         self.shares: dict[int, float] = {}
         self.at = 0.0
+        self.lock, self.scanned = threading.Lock(), 0.0
+        self.known: dict[int, Process] = {}
+        self.children: dict[int, list[int]] = {}
 
     def start(self) -> None:
         threading.Thread(target=self._measure, daemon=True).start()
@@ -61,18 +65,29 @@ class Meter:
 
     def look(self) -> None:
         now, before, passed = time.monotonic(), self.seconds, time.monotonic() - self.at
-        self.seconds = {pid: used.seconds for pid, used in self.measure(self.pids()).items()}
+        self.seconds = {pid: used.seconds for pid, used in self.measure(self.pids(), fresh=0).items()}
         self.shares = {pid: max(new - before[pid], 0) / passed for pid, new in self.seconds.items() if pid in before}
         self.at = now
 
-    def measure(self, pids: Iterable[int]) -> dict[int, Used]:
+    def scan(self, fresh: float) -> tuple[dict[int, Process], dict[int, list[int]]]:
+        """Return all processes, and the children of each, as they were at most so many seconds ago."""
+        with self.lock:
+            if not self.known or time.monotonic() - self.scanned >= fresh:
+                self.known, self.children = processes(), {}
+                for pid, process in self.known.items():
+                    self.children.setdefault(process.parent, []).append(pid)
+                self.scanned = time.monotonic()
+            return self.known, self.children
+
+    def measure(self, pids: Iterable[int], fresh: float = FRESH) -> dict[int, Used]:
         """Return what each of these processes uses, together with all below it."""
-        known = processes()
-        children: dict[int, list[int]] = {}
-        for pid, process in known.items():
-            children.setdefault(process.parent, []).append(pid)
+        if not (tops := [*pids]):
+            return {}
+        known, children = self.scan(fresh)
+        if any(top not in known and os.path.exists(f"/proc/{top}") for top in tops):  # it has only just started
+            known, children = self.scan(0)
         found = {}
-        for top in pids:
+        for top in tops:
             total, left = Used(), [top] if top in known else []
             while left:
                 pid = left.pop()
