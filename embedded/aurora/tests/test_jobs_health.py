@@ -248,3 +248,13 @@ def test_the_order_of_docker_parameters_matters(aurora):
     both = [{"name": "env", "value": "A=1"}, {"name": "env", "value": "A=2"}]
     assert frozen({"docker": {"parameters": both}}) != frozen({"docker": {"parameters": both[::-1]}})
     assert frozen({"parameters": [], "metadata": both}) == frozen({"metadata": both[::-1]})
+
+
+def test_the_reason_of_a_rollback_is_given_once(many, world, monkeypatch):  # noqa: F811
+    many.texts = {"a.aurora": service("web")}
+    many.apply()
+    world.fate, update = fail_if_ill, world.scheduler.update
+    monkeypatch.setattr(world.scheduler, "update", lambda status: update({**status, "message": "No database"}))
+    many.texts = {"a.aurora": service("web", command="be ill now")}
+    _status, said = many.apply()[f"service {WEB}"]
+    assert (said.count("No database"), " FAILED on h1" in said) == (1, True), said

@@ -11,7 +11,7 @@ import time
 from pathlib import Path
 from typing import Any
 
-from ...common.reasons import summarize_reason
+from ...common.reasons import summarize_reason, word_update_failure
 from ...common.states import TERMINAL
 from ..client import Api, words
 from ..commands.command import ACTIVE, instance_of, last_event, spans
@@ -188,7 +188,10 @@ class Carrier:
 
     def add_failure(self, name: str, failure: Plain) -> None:
         at = self.progress[name]
-        at["said"] = join_reasons(at["said"], describe_failure(failure))
+        line = describe_failure(failure)
+        if word_update_failure(failure) in at["said"]:  # the embedded scheduler's event has the reason
+            line = line.partition(": ")[0]
+        at["said"] = join_reasons(at["said"], line)
         if host := failure["assignedTask"].get("slaveHost"):
             at["task"] = {"host": host, "id": failure["assignedTask"]["taskId"]}
 
