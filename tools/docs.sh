@@ -10,7 +10,11 @@ mkdir -p "$source/reference"
 git ls-files --cached --others --exclude-standard -z -- '*.md' 'docs/images/*' CHANGELOG.rst ':!tests' ':!.github' ':!roles/_common' |
   tar --create --null --files-from=- | tar --extract --directory="$source"
 cp docs/site/* "$source"
-ANSIBLE_COLLECTIONS_PATH="$PWD/collections" \
+# The reference needs the real galaxy.yml and docs/docsite, which collections/ lacks.
+collection=.cache/docs/ansible_collections/aurora/cluster
+mkdir -p "$collection"
+ln -s "$PWD"/{galaxy.yml,docs,meta,plugins,roles} "$collection"
+ANSIBLE_COLLECTIONS_PATH="$PWD/.cache/docs" \
   antsibull-docs --config-file docs/site/antsibull-docs.cfg collection --use-current --fail-on-error --squash-hierarchy --dest-dir "$source/reference" aurora.cluster
 # A role's README has all that is said of it, so links lead there. The role _common is internal.
 for role in "$source"/roles/*/; do

@@ -36,8 +36,9 @@ def version() -> str:
         return str(json.loads((COLLECTION / "MANIFEST.json").read_text(encoding="utf-8"))["collection_info"]["version"])
     except (OSError, ValueError, KeyError):
         pass
+    checkout = (COLLECTION / "plugins").resolve().parent  # behind the links in collections/
     try:
-        return "".join(re.findall(r"^version: (\S+)", (COLLECTION / "galaxy.yml").read_text(encoding="utf-8"), re.M))
+        return "".join(re.findall(r"^version: (\S+)", (checkout / "galaxy.yml").read_text(encoding="utf-8"), re.M))
     except OSError:
         return ""
 

@@ -73,8 +73,8 @@ def test_molecule_finds_the_collection(clone):
 
 
 def test_an_installation_neither_harms_nor_hides_the_checkout(clone):
-    for force in ([], ["--force"], ["--force"]):
-        clone.run("ansible-galaxy", "collection", "install", ".", *force)
+    for force in ([], ["--force"]):
+        assert "installed successfully" in clone.run("ansible-galaxy", "collection", "install", ".", *force)
     assert clone.run("git", "diff", "--name-only") + clone.run("git", "ls-files", "--others", "collections") == ""
 
     module = clone.root / "plugins/modules/hosts_file.py"
