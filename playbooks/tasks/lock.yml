@@ -9,7 +9,7 @@
     tasks_from: check_secrets
   vars:
     _common_check_once: true
-  when: __aurora_cluster_witnesses is undefined and __needs_secrets | default(true)
+  when: _common_witnesses is undefined and __needs_secrets | default(true)
 
 - name: Acquire the cluster lock
   aurora.cluster.cluster_lock:

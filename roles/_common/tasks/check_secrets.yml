@@ -7,7 +7,7 @@
   delegate_facts: true
   loop: "{{ hostvars | aurora.cluster._secret_witnesses(groups, _common_secrets_source) }}"
   loop_control: {loop_var: __witness}
-  register: __aurora_cluster_witnesses
+  register: _common_witnesses
   become: true
   run_once: "{{ _common_check_once | default(false) }}"
   tags: [always]
@@ -16,7 +16,7 @@
   ansible.builtin.fail:
     msg: Nothing has been changed. {{ __other_secrets }}
   vars:
-    __other_secrets: "{{ hostvars | aurora.cluster._compare_secrets(groups, _common_secrets_source, __aurora_cluster_witnesses.results | default([])) }}"
+    __other_secrets: "{{ hostvars | aurora.cluster._compare_secrets(groups, _common_secrets_source, _common_witnesses.results | default([])) }}"
   when: __other_secrets | length > 0
   run_once: "{{ _common_check_once | default(false) }}"
   tags: [always]

@@ -7,7 +7,7 @@
 
 - name: Check the controller's secrets
   ansible.builtin.include_tasks: check_secrets.yml
-  when: __aurora_cluster_witnesses is undefined
+  when: _common_witnesses is undefined
 
 # One check skips a machine that has the wanted version. With _common_fetch_only, a machine with another version only downloads the
 # files: its daemons keep running, and the installation follows when they are restarted.

@@ -1,7 +1,7 @@
 ---
 - name: Check the controller's secrets
   ansible.builtin.include_tasks: check_secrets.yml
-  when: __aurora_cluster_witnesses is undefined
+  when: _common_witnesses is undefined
 
 # A user or group that is there, from LDAP too, is taken as it is.
 - name: Create the user {{ _common_user_name }}
