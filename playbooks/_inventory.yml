@@ -6,10 +6,7 @@
   any_errors_fatal: true
   tasks:
     - name: Check that the inventory has machines
-      ansible.builtin.fail:
-        msg: Nothing has been changed. The aurora_cluster group has no hosts. Specify your inventory with -i or ANSIBLE_INVENTORY.
-      when: groups['aurora_cluster'] | default([]) | length == 0
-      run_once: true
+      ansible.builtin.import_tasks: tasks/check_machines.yml
 
     - name: Check the options
       ansible.builtin.import_tasks: tasks/check_options.yml

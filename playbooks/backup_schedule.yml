@@ -23,7 +23,14 @@
     __command: "{{ [ansible_playbook_python | dirname ~ '/ansible-playbook'] + ansible_inventory_sources | map('regex_replace', '^', '--inventory=')
       + ['--extra-vars=' ~ __variables | to_json, 'aurora.cluster.backup'] }}"
     __runs: "{{ __systemd.stdout | default('') in ['initializing', 'starting', 'running', 'degraded', 'maintenance', 'stopping'] }}"
+    __kept: [ANSIBLE_CONFIG, ANSIBLE_COLLECTIONS_PATH, ANSIBLE_VAULT_PASSWORD_FILE, CLUSTER]
+    __environment: "{{ __kept | zip(query('ansible.builtin.env', *__kept)) | selectattr(1) | map('join', '=') }}"
   tasks:
+    # A timer can still be removed when its cluster is gone.
+    - name: Check that the inventory has machines
+      ansible.builtin.import_tasks: tasks/check_machines.yml
+      when: backup_schedule | default('') != 'never'
+
     - name: Validate the schedule with systemd
       ansible.builtin.command:
         argv: [systemd-analyze, calendar, "{{ backup_schedule | default('') }}"]
@@ -65,7 +72,7 @@
       ansible.builtin.fail:
         msg: >-
           Nothing has been changed. Cannot create a timer because systemd is not running on the controller. Use cron or a similar tool to run this command in
-          {{ __directory }}: {{ __command | map('quote') | join(' ') }}
+          {{ __directory }}: {{ ((['env'] + __environment if __environment else []) + __command) | map('quote') | join(' ') }}
       when: backup_schedule != 'never' and not __runs
 
     - name: Write the backup timer and service units

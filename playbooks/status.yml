@@ -1,7 +1,7 @@
 ---
 # Changes nothing. Ends with an error unless the cluster is healthy.
-- name: Check the options
-  ansible.builtin.import_playbook: _options.yml
+- name: Check that the inventory has machines
+  ansible.builtin.import_playbook: _inventory.yml
 
 - name: Query every machine
   ansible.builtin.import_playbook: _state.yml

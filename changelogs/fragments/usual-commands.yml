@@ -6,4 +6,7 @@ minor_changes:
     ``make test`` needs only Python, ``make`` and ``git``, and no root. ``make test-all`` runs all that ``make test`` ran before.
     ``make up`` checks its rights before it installs or builds anything.
 bugfixes:
+  - >-
+    ``backup_schedule``, ``hosts``, ``status`` and ``hello_world`` refuse to run without an inventory. The command that ``backup_schedule``
+    prints for cron keeps ``ANSIBLE_CONFIG``.
   - Variables of other roles, such as ``restart``, ``components`` or ``operation``, no longer change what a playbook does.

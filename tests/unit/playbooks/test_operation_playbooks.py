@@ -193,7 +193,22 @@ def test_a_machine_whose_python_ansible_finds_is_looked_at(tmp_path, monkeypatch
 @pytest.mark.ansible
 @pytest.mark.parametrize(
     "name",
-    ["audit", "backup", "collect", "drain", "firewall", "install", "remove", "reset", "undrain", "verify"],
+    [
+        "audit",
+        "backup",
+        "collect",
+        "backup_schedule",
+        "drain",
+        "firewall",
+        "hello_world",
+        "hosts",
+        "install",
+        "remove",
+        "reset",
+        "status",
+        "undrain",
+        "verify",
+    ],
 )
 def test_nothing_is_done_to_nobody(tmp_path, name):
     """With another inventory than the user's, they all did nothing and ended well."""
@@ -272,6 +287,7 @@ def test_without_systemd_a_timer_is_refused_with_the_command_for_another_one(tmp
     ) == (2, True), said
     assert "Use cron or a similar tool to run this command in" in said
     assert "ansible-playbook --inventory=" in said
+    assert "ANSIBLE_CONFIG=" in said
     assert "aurora.cluster.backup" in said
 
 
