@@ -13,7 +13,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from ansible.errors import AnsibleFilterError
+from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.module_utils._aurora_api import wire
 from ansible_collections.aurora.cluster.plugins.module_utils._jobs import saved
 from ansible_collections.aurora.cluster.plugins.module_utils._look.scheduler_program import EMBEDDED, JAVA
@@ -132,7 +132,7 @@ def job_plan(path: str, new: str) -> dict[str, Any]:
     try:
         backup = saved.read_file(path)
     except saved.NoBackup as error:
-        raise AnsibleFilterError(f"Nothing has been changed. The scheduler's backup {error}.") from None
+        raise AnsibleError(f"Nothing has been changed. The scheduler's backup {error}.") from None
     data = Path(path).read_bytes()
     refusal = _refused_by_embedded if new == EMBEDDED else _refused_by_java
     refused = {job.path: reason for job in backup.jobs if (reason := refusal(job))}
