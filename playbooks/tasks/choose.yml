@@ -1,6 +1,6 @@
 ---
 # Reads a list, or names with commas between them, from the variable that `choice` names, into __aurora_cluster_chosen. `choices` are the names that
-# it takes, `_run_usual` those that are meant where it is not set.
+# it takes, `_run_usual` the default names.
 - name: Read {{ choice }}
   ansible.builtin.set_fact:
     __aurora_cluster_chosen: "{{ _run_usual | default(choices) if __given is none else __given | aurora.cluster._match_names(choices) }}"

@@ -1,5 +1,5 @@
 ---
-# One member's turn, by the entry point `_run_step` of its role, or main. After one that failed nobody has a turn any more.
+# One member's turn, by the entry point `_run_step` of its role, or main. After a failure, no other member has a turn.
 - name: Update the member and report any failure
   block:
     - name: Update the member
