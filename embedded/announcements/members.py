@@ -36,6 +36,6 @@ def parse_endpoint(data: bytes | None, port_name: str) -> Endpoint:
         raise ValueError("its status is not ALIVE")
     if not isinstance(host, str) or not HOST.fullmatch(host):
         raise ValueError("its host is not a host name or an IPv4 address")
-    if type(port) is not int or not 0 < port < 65536:
+    if isinstance(port, bool) or not isinstance(port, int) or not 0 < port < 65536:
         raise ValueError("its port is not a number from 1 to 65535")
     return Endpoint(host, port, str(member.get("shard", "")))

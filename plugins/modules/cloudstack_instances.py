@@ -166,7 +166,7 @@ options:
         type: int
         default: 2201
       egress:
-        description: Allow outgoing connections from tiers, and from an isolated network that blocks them by default. V(false) removes the cluster's rule for that.
+        description: Allow outgoing connections from tiers, and from an isolated network that blocks them by default. V(false) removes the cluster's rule.
         type: bool
         default: true
   project:
