@@ -72,6 +72,11 @@ def test_a_user_is_told_that_local_machines_need_root(monkeypatch):
         ),
         (
             "become",
+            "sudo: sorry, you must have a tty to run sudo",
+            "cannot become root (sudo: sorry, you must have a tty to run sudo): remove requiretty",
+        ),
+        (
+            "become",
             "Missing sudo password",
             "cannot become root (Missing sudo password): provide the sudo password",
         ),
