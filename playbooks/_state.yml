@@ -67,6 +67,7 @@
       ansible.builtin.set_fact:
         __aurora_cluster_status: "{{ groups | aurora.cluster.cluster_status(hostvars, __backups) }}"
       vars:
-        __backups: "{{ 'backup_directory' | aurora.cluster._read | expanduser | realpath
+        # Another role may have a variable of this name, with a value that only its own plays can resolve.
+        __backups: "{{ 'backup_directory' | aurora.cluster._read | default('backups') | expanduser | realpath
           | aurora.cluster.cluster_backups(groups | aurora.cluster.cluster_name(hostvars)) }}"
       run_once: true

@@ -121,6 +121,13 @@ def test_it_is_refused(tmp_path, arguments, refusal):
 
 
 @pytest.mark.ansible
+@pytest.mark.system
+def test_status_works_beside_the_backup_directory_of_another_role(tmp_path):
+    result = play(tmp_path, "status", *AWAY, host='{backup_directory: "/srv/{{ ansible_hostname }}"}')
+    assert "is unhealthy: here is unreachable" in result.stdout, result.stdout
+
+
+@pytest.mark.ansible
 def test_an_option_counts_if_only_the_cluster_s_machines_have_it(tmp_path):
     """The first plays run on localhost, which is in no group."""
     result = play(tmp_path, "drill", host=f"{HERE[:-1]}, drill_failures: disk}}")
