@@ -194,7 +194,7 @@ class Team(Feature):
         self.operator.play("client_settings", client_settings_login="ann")
         run_on(TOOLS, "useradd --create-home ann")
         for file in self.operator.place.glob("client-settings/ann/example.*"):
-            install = f"install -D -m 600 /dev/stdin .aurora/clusters.d/{file.name}"
+            install = f"umask 077; mkdir -p .aurora/clusters.d; cat >.aurora/clusters.d/{file.name}"
             run_as("ann", install, given=file.read_text(encoding="utf-8"))
         page = (self.operator.collection / "docs/teams.md").read_text(encoding="utf-8")
         [job] = re.findall(r"```python\n(.*?)```", page, re.DOTALL)
