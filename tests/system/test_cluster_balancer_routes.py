@@ -115,6 +115,7 @@ def test_grpc_reaches_an_instance_that_speaks_only_http2(balancer):
     port, config = free_port(), balancer.base / "h2.cfg"
     config.write_text(
         f"frontend h2\n mode http\n timeout client 60s\n bind 127.0.0.1:{port} proto h2\n"
+        " option http-buffer-request\n"  # an answer before the request's body would reset the stream
         " http-request return status 200 content-type application/grpc lf-string %HV\n"
     )
     balancer.spawn("h2", HAPROXY, "-db", "-f", config)
