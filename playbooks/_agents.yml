@@ -18,7 +18,7 @@
   tasks:
     - name: Update the Mesos agent
       ansible.builtin.import_tasks: tasks/member.yml
-      vars: {component: mesos_slave}
+      vars: {_run_component: mesos_slave}
 
     - name: Pause before the next batch
       ansible.builtin.pause:

@@ -9,7 +9,7 @@
   tasks:
     - name: Start the Mesos agent
       ansible.builtin.import_tasks: tasks/member.yml
-      vars: &agent {component: mesos_slave}
+      vars: &agent {_run_component: mesos_slave}
 
 - name: Update the Mesos agents (canary first, then in batches)
   hosts: "{{ hostvars | default({}) | aurora.cluster.plan_hosts('mesos_slave', 'roll') }}"

@@ -1,12 +1,12 @@
 ---
-# Imported by the playbook of each ensemble, with `component` and `title`.
+# Imported by the playbook of each ensemble, with `_run_component` and `_run_title`.
 - name: Check the inventory and the machines
   ansible.builtin.import_playbook: preflight.yml
 
 - name: Gather facts and plan the changes
   ansible.builtin.import_playbook: _look.yml
   vars:
-    _run_components: &component ["{{ component }}"]
+    _run_components: &component ["{{ _run_component }}"]
 
 - name: Write the hosts files
   ansible.builtin.import_playbook: hosts.yml

@@ -3,14 +3,14 @@
 - name: ZooKeeper
   ansible.builtin.import_playbook: _ensemble.yml
   vars:
-    component: zookeeper
-    title: ZooKeeper
+    _run_component: zookeeper
+    _run_title: ZooKeeper
 
 - name: Mesos masters
   ansible.builtin.import_playbook: _ensemble.yml
   vars:
-    component: mesos_master
-    title: Mesos masters
+    _run_component: mesos_master
+    _run_title: Mesos masters
 
 - name: Mesos agents
   ansible.builtin.import_playbook: _agents.yml
@@ -18,8 +18,8 @@
 - name: Aurora schedulers
   ansible.builtin.import_playbook: _ensemble.yml
   vars:
-    component: aurora_scheduler
-    title: Aurora schedulers
+    _run_component: aurora_scheduler
+    _run_title: Aurora schedulers
 
 - name: Other services
   ansible.builtin.import_playbook: _services.yml

@@ -87,5 +87,5 @@
     - name: Refuse changes that would cause data loss
       ansible.builtin.include_tasks: tasks/refuse.yml
       vars:
-        refusals: "{{ __refusals }}"
-      when: refusals | length > 0
+        _run_refusals: "{{ __refusals }}"
+      when: _run_refusals | length > 0

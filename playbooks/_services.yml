@@ -18,7 +18,7 @@
       ansible.builtin.include_tasks: tasks/member.yml
       loop: "{{ __aurora_cluster_plan.rows | selectattr('host', 'equalto', inventory_hostname) | selectattr('turn', 'in', ['start', 'roll'])
         | map(attribute='component') | select('in', 'services' | aurora.cluster._components) }}"
-      loop_control: {loop_var: component}
+      loop_control: {loop_var: _run_component}
 
     - name: Check that an unchanged load balancer follows its jobs
       ansible.builtin.include_role:

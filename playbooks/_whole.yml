@@ -1,5 +1,5 @@
 ---
-# Imported first by what cannot be done to a part of a cluster, with `why`.
+# Imported first by what cannot be done to a part of a cluster, with `_run_why`.
 - name: Check that the inventory has machines
   ansible.builtin.import_playbook: _inventory.yml
 

@@ -2,5 +2,5 @@
 - name: Deploy the Aurora schedulers
   ansible.builtin.import_playbook: _component.yml
   vars:
-    component: aurora_scheduler
-    title: Aurora schedulers
+    _run_component: aurora_scheduler
+    _run_title: Aurora schedulers

@@ -3,7 +3,7 @@
 - name: Check that --limit is not used
   ansible.builtin.import_playbook: _whole.yml
   vars:
-    why: Backups are taken from the leaders, and any machine may be a leader.
+    _run_why: Backups are taken from the leaders, and any machine may be a leader.
 
 - name: Query every machine
   ansible.builtin.import_playbook: _state.yml

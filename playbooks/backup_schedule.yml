@@ -7,7 +7,7 @@
 - name: Check --limit
   ansible.builtin.import_playbook: _within_limit.yml
   vars:
-    needed: localhost
+    _run_needed: localhost
 
 - name: Schedule backups with a systemd timer
   hosts: "{{ 'localhost' | aurora.cluster._with_whole_values }}"

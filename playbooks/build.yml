@@ -19,7 +19,7 @@
 - name: Check --limit
   ansible.builtin.import_playbook: _within_limit.yml
   vars:
-    needed: "{{ hostvars['localhost'].build_machine | default('localhost') }}"
+    _run_needed: "{{ hostvars['localhost'].build_machine | default('localhost') }}"
 
 # Only a second play can read the variable from the inventory, because Ansible has no machine's variables when it chooses those of the first.
 - name: Build archives from a checkout

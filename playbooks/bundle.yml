@@ -6,7 +6,7 @@
 - name: Check --limit
   ansible.builtin.import_playbook: _within_limit.yml
   vars:
-    needed: localhost
+    _run_needed: localhost
 
 - name: Check that the bundle directory is set
   hosts: "{{ 'localhost' | aurora.cluster._with_whole_values }}"

@@ -5,7 +5,7 @@
 - name: Check that --limit is not used
   ansible.builtin.import_playbook: _unlimited.yml
   vars:
-    why: All machines in the inventory are destroyed together.
+    _run_why: All machines in the inventory are destroyed together.
 
 - name: Destroy the machines
   hosts: localhost

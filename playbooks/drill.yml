@@ -4,7 +4,7 @@
 - name: Check that --limit is not used
   ansible.builtin.import_playbook: _whole.yml
   vars:
-    why: Any machine may be a leader, so a drill needs the whole cluster.
+    _run_why: Any machine may be a leader, so a drill needs the whole cluster.
 
 - name: Require confirmation
   hosts: localhost,all
@@ -14,14 +14,14 @@
     - name: Read the list of failures to inject
       ansible.builtin.import_tasks: tasks/choose.yml
       vars:
-        choice: drill_failures
-        choices: "{{ _run_usual + ['reboot'] }}"
+        _run_choice: drill_failures
+        _run_choices: "{{ _run_usual + ['reboot'] }}"
         _run_usual: [zookeeper-leader, master-leader, scheduler-leader, scheduler, agent, cut-off, zookeeper-majority, disk]
 
     - name: Require confirmation
       ansible.builtin.import_tasks: tasks/confirm.yml
       vars:
-        loss: >-
+        _run_loss: >-
           This drill deliberately injects failures into the cluster: {{ __aurora_cluster_chosen | join(', ') }}.
           {{ 'The reboot will kill all tasks, and Aurora will reschedule them.' if 'reboot' in __aurora_cluster_chosen else 'Running tasks should survive.' }}
       when: not ansible_check_mode
@@ -42,7 +42,7 @@
     - name: Read the controller's boot ID and PID namespace
       ansible.builtin.command:
         argv: *computer
-      register: __controller
+      register: __got_controller
       changed_when: false
       check_mode: false
       delegate_to: localhost
@@ -55,9 +55,9 @@
     - name: Fail if a machine is the controller or is not managed over SSH
       ansible.builtin.fail:
         msg: >-
-          Nothing has been changed. {{ inventory_hostname }} {{ 'is the controller' if __machine.stdout == __controller.stdout
+          Nothing has been changed. {{ inventory_hostname }} {{ 'is the controller' if __machine.stdout == __got_controller.stdout
           else 'is not managed over SSH' }}. Run drills only on remote machines that are safe to disrupt.
-      when: __machine.stdout == __controller.stdout or ansible_connection | default('ssh') not in ['ssh', 'ansible.builtin.ssh']
+      when: __machine.stdout == __got_controller.stdout or ansible_connection | default('ssh') not in ['ssh', 'ansible.builtin.ssh']
 
 - name: Query every machine
   ansible.builtin.import_playbook: _state.yml

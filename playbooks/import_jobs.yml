@@ -75,23 +75,23 @@
             timeout: "{{ 'import_timeout' | aurora.cluster._read }}"
           check_mode: true
           changed_when: false
-          register: __seen
+          register: __got_seen
 
         - name: Show the contents of the backup
           aurora.cluster.show:
             lines: |-
-              {% if __seen.made %}The backup was made on {{ __seen.made }}.
+              {% if __got_seen.made %}The backup was made on {{ __got_seen.made }}.
               {% endif %}
-              {% for job, tasks in __seen.new.items() %}
+              {% for job, tasks in __got_seen.new.items() %}
               new: {{ job }} ({{ tasks ~ ' task' ~ ('s' if tasks > 1 else '') if tasks else 'cron' }})
               {% endfor %}
-              {% for job in __seen.known %}
+              {% for job in __got_seen.known %}
               already exists (unchanged): {{ job }}
               {% endfor %}
-              {% for role in __seen.quotas %}
+              {% for role in __got_seen.quotas %}
               new: quota for role {{ role }}
               {% endfor %}
-              {% for remark in __seen.remarks %}
+              {% for remark in __got_seen.remarks %}
               {{ remark }}
               {% endfor %}
 
@@ -99,18 +99,18 @@
           ansible.builtin.fail:
             msg: |-
               Nothing has been changed. {{ 'The backup contains no jobs to import.' if __nothing else 'Some jobs cannot run on this cluster:' }}
-              {% for job, reason in __seen.refused.items() %}
+              {% for job, reason in __got_seen.refused.items() %}
               - {{ job }}: {{ reason }}
               {% endfor %}
-              {% for job, tasks in __seen.without_room.items() %}
-              - {{ job }}: insufficient agent capacity for {{ tasks }} of {{ __seen.new[job] }} tasks
+              {% for job, tasks in __got_seen.without_room.items() %}
+              - {{ job }}: insufficient agent capacity for {{ tasks }} of {{ __got_seen.new[job] }} tasks
               {% endfor %}
               {% if not __nothing %}
               Fix these problems, or import the rest with -e import_partly=true. Rejected jobs will be skipped, and tasks that do not fit will stay pending.
               {% endif %}
           vars:
-            __nothing: "{{ __seen.new | length + __seen.known | length + __seen.quotas | length == 0 }}"
-            __wanting: "{{ __seen.refused | length + __seen.without_room | length > 0 }}"
+            __nothing: "{{ __got_seen.new | length + __got_seen.known | length + __got_seen.quotas | length == 0 }}"
+            __wanting: "{{ __got_seen.refused | length + __got_seen.without_room | length > 0 }}"
           when: __nothing or (__wanting and not 'import_partly' | aurora.cluster._read)
 
         - name: Create the jobs and wait until their tasks are running
@@ -127,7 +127,7 @@
               {% endfor %}
               Pending tasks will start as soon as possible. To see what is still missing, run the import again; it does not create duplicates.
           vars: # what was refused before was left out on purpose
-            __left: "{{ __brought.refused | dict2items | rejectattr('key', 'in', __seen.refused) | items2dict | combine(__brought.late) }}"
+            __left: "{{ __brought.refused | dict2items | rejectattr('key', 'in', __got_seen.refused) | items2dict | combine(__brought.late) }}"
           when: not ansible_check_mode and __left | length > 0
       always:
         - name: Remove the temporary copy of the backup

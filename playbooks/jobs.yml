@@ -55,7 +55,7 @@
         timeout: "{{ 'jobs_timeout' | aurora.cluster._read }}"
         plan_file: "{{ 'jobs_plan_file' | aurora.cluster._read or omit }}"
         user: "{{ 'jobs_user' | aurora.cluster._read }}"
-      register: __jobs
+      register: __got_jobs
       run_once: true
 
     - name: Fail if the jobs differ from the files
@@ -64,5 +64,5 @@
       when:
         - ansible_check_mode
         - "'jobs_detailed_exitcode' | aurora.cluster._read"
-        - __jobs.differs
+        - __got_jobs.differs
       run_once: true

@@ -2,7 +2,7 @@
 - name: Report that the playbook is internal
   ansible.builtin.import_playbook: _former.yml
   vars:
-    former: masters
+    _run_former: masters
 
 - name: Import the playbook
   ansible.builtin.import_playbook: _masters.yml

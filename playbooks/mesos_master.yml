@@ -2,5 +2,5 @@
 - name: Deploy the Mesos masters
   ansible.builtin.import_playbook: _component.yml
   vars:
-    component: mesos_master
-    title: Mesos masters
+    _run_component: mesos_master
+    _run_title: Mesos masters

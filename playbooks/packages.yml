@@ -6,7 +6,7 @@
 - name: Check --limit
   ansible.builtin.import_playbook: _within_limit.yml
   vars:
-    needed: localhost
+    _run_needed: localhost
 
 - name: Build the Mesos and Aurora packages
   hosts: "{{ 'localhost' | aurora.cluster._with_whole_values }}"

@@ -24,7 +24,7 @@
       ansible.builtin.include_tasks: tasks/refuse.yml
       vars:
         __missing: "{{ __aurora_cluster_machines | difference(groups['all']) }}"
-        refusals:
+        _run_refusals:
           - >-
             {{ __missing | join(', ') }}: not in the inventory, so this run cannot stop the Mesos agent there. Add the machine back to the inventory, run this
             playbook again, and only then remove it.

@@ -11,8 +11,8 @@
     - name: Read the list of components
       ansible.builtin.import_tasks: tasks/choose.yml
       vars:
-        choice: restart_components
-        choices: "{{ 'daemons' | aurora.cluster._components }}"
+        _run_choice: restart_components
+        _run_choices: "{{ 'daemons' | aurora.cluster._components }}"
 
 - name: Check the inventory and the machines
   ansible.builtin.import_playbook: preflight.yml

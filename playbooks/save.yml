@@ -2,7 +2,7 @@
 - name: Report that the playbook is internal
   ansible.builtin.import_playbook: _former.yml
   vars:
-    former: save
+    _run_former: save
 
 - name: Import the playbook
   ansible.builtin.import_playbook: _save.yml

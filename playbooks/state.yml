@@ -2,7 +2,7 @@
 - name: Report that the playbook is internal
   ansible.builtin.import_playbook: _former.yml
   vars:
-    former: state
+    _run_former: state
 
 - name: Import the playbook
   ansible.builtin.import_playbook: _state.yml

@@ -2,7 +2,9 @@
 - name: Report that the playbook is internal
   ansible.builtin.import_playbook: _former.yml
   vars:
-    former: unlimited
+    _run_former: unlimited
 
 - name: Import the playbook
   ansible.builtin.import_playbook: _unlimited.yml
+  vars:
+    _run_why: "{{ why }}"

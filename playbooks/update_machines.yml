@@ -4,7 +4,7 @@
 - name: Check that --limit is not used
   ansible.builtin.import_playbook: _whole.yml
   vars:
-    why: >-
+    _run_why: >-
       The update order depends on the whole cluster. To update only some machines, list them, for example -e update_machines_only=agent1,agent2.
 
 - name: Check the choice of machines and the deadline
@@ -16,8 +16,8 @@
     - name: Determine which machines to update
       ansible.builtin.import_tasks: tasks/choose.yml
       vars:
-        choice: update_machines_only
-        choices: "{{ groups['aurora_cluster'] }}"
+        _run_choice: update_machines_only
+        _run_choices: "{{ groups['aurora_cluster'] }}"
 
     # A deadline that passes during the checks still means today.
     - name: Record when the run started
@@ -100,8 +100,8 @@
     - name: Refuse unsafe updates
       ansible.builtin.include_tasks: tasks/refuse.yml
       vars:
-        refusals: "{{ __aurora_cluster_updates.refusals }}"
-      when: refusals | length > 0
+        _run_refusals: "{{ __aurora_cluster_updates.refusals }}"
+      when: _run_refusals | length > 0
 
     - name: Stop here if there is nothing to change
       ansible.builtin.meta: end_play

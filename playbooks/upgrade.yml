@@ -4,7 +4,7 @@
 - name: Check that --limit is not used
   ansible.builtin.import_playbook: _whole.yml
   vars:
-    why: An upgrade starts with a backup taken from the leaders, and any machine may be a leader. To upgrade only some machines, without a
+    _run_why: An upgrade starts with a backup taken from the leaders, and any machine may be a leader. To upgrade only some machines, without a
       backup, use aurora.cluster.site.
 
 - name: Check the inventory and the machines

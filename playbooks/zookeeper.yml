@@ -2,5 +2,5 @@
 - name: Deploy ZooKeeper
   ansible.builtin.import_playbook: _component.yml
   vars:
-    component: zookeeper
-    title: ZooKeeper
+    _run_component: zookeeper
+    _run_title: ZooKeeper

@@ -9,4 +9,4 @@ bugfixes:
   - >-
     ``backup_schedule``, ``hosts``, ``status`` and ``hello_world`` refuse to run without an inventory. The command that ``backup_schedule``
     prints for cron keeps ``ANSIBLE_CONFIG``.
-  - Variables of other roles, such as ``restart``, ``components`` or ``operation``, no longer change what a playbook does.
+  - Variables of other roles, such as ``restart``, ``component`` or ``operation``, no longer change what a playbook does.

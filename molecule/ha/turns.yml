@@ -2,7 +2,7 @@
 - name: Plan
   ansible.builtin.import_playbook: aurora.cluster.look
   vars:
-    _run_changes: false
+    changes: false
 
 - name: Tell each member's turn
   hosts: one

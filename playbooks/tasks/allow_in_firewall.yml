@@ -1,5 +1,5 @@
 ---
-# Adds the addresses of `newcomers` to the rules that a machine has. The next run that configures its firewall writes them in their usual order.
+# Adds the addresses of `_run_newcomers` to the rules that a machine has. The next run that configures its firewall writes them in their usual order.
 - name: Allow the new machines through the firewall
   ansible.builtin.lineinfile:
     path: /etc/aurora-cluster/firewall.nft
@@ -7,7 +7,7 @@
     insertafter: ^ *iif lo accept$
     validate: /usr/sbin/nft --check --file %s
   vars:
-    __newcomers: "{{ newcomers | map('extract', hostvars) }}"
+    __newcomers: "{{ _run_newcomers | map('extract', hostvars) }}"
   loop: "{{ (__newcomers | map(attribute='cluster_address', default=[]) | list + __newcomers | map(attribute='ansible_host', default=[]) | list)
     | flatten | select('match', '([0-9]+[.]){3}[0-9]+$|[0-9a-fA-F]*:[0-9a-fA-F:.]*$') | unique }}"
   register: __allowed

@@ -4,10 +4,10 @@
   ansible.builtin.fail:
     msg: |-
       Nothing has been changed. These variables are invalid:
-      {% for problem in problems %}
+      {% for problem in _run_problems %}
       - {{ problem }}
       {% endfor %}
   vars:
-    problems: "{{ hostvars | aurora.cluster._option_problems(groups) }}"
-  when: problems | length > 0
+    _run_problems: "{{ hostvars | aurora.cluster._option_problems(groups) }}"
+  when: _run_problems | length > 0
   run_once: true

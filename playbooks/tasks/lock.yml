@@ -31,7 +31,7 @@
 - name: Fail if another run holds the lock
   ansible.builtin.include_tasks: refuse.yml
   vars:
-    refusals: "{{ ansible_play_hosts | map('extract', hostvars, '__aurora_cluster_first_lock')
+    _run_refusals: "{{ ansible_play_hosts | map('extract', hostvars, '__aurora_cluster_first_lock')
       | union(ansible_play_hosts | map('extract', hostvars, '__aurora_cluster_lock'))
       | selectattr('refusal', 'defined') | map(attribute='refusal') | select | unique }}"
-  when: refusals | length > 0
+  when: _run_refusals | length > 0

@@ -16,7 +16,7 @@
   vars:
     <<: *agents
     __unknown: "{{ __aurora_cluster_machines | difference(__agents) }}"
-    refusals:
+    _run_refusals:
       - >-
         {{ 'No machines were specified.' if __unknown | length == 0 else __unknown | join(', ') ~ ': no such agent.' }} Specify the machines, for example
         -e machines={{ __agents | sort | first | default('agent1') }}. Known agents: {{ __agents | sort | join(', ') }}.

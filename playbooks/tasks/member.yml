@@ -4,14 +4,15 @@
   block:
     - name: Update the member
       ansible.builtin.include_role:
-        name: aurora.cluster.{{ component }}
+        name: aurora.cluster.{{ _run_component }}
         tasks_from: "{{ _run_step | default('main') }}"
         rolespec_validate: false # preflight has
   rescue:
     - name: Report the failure and how to roll back
       ansible.builtin.fail:
         msg: >-
-          {{ inventory_hostname }}: failed to update {{ component }}; see the error above. The remaining members were not changed.
+          {{ inventory_hostname }}: failed to update {{ _run_component }}; see the error above. The remaining members were not changed.
           {%- if __row.state == 'install' %} Attempted change: {{ __row.reason }}. To roll back, revert to the old versions and run the same command.{% endif %}
       vars:
-        __row: "{{ __aurora_cluster_plan.rows | selectattr('component', 'equalto', component) | selectattr('host', 'equalto', inventory_hostname) | first }}"
+        __row: "{{ __aurora_cluster_plan.rows | selectattr('component', 'equalto', _run_component)
+          | selectattr('host', 'equalto', inventory_hostname) | first }}"

@@ -6,7 +6,7 @@
   ansible.builtin.fail:
     msg: |-
       Nothing has been changed. This run cannot continue:
-      {% for refusal in refusals %}
+      {% for refusal in _run_refusals %}
       - {{ refusal }}
       {% endfor %}
   run_once: true

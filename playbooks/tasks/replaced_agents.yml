@@ -6,26 +6,26 @@
     members: {mesos_master: "{{ groups['mesos_master'] | aurora.cluster.members(hostvars, 'mesos_master') }}"}
     until: led
     timeout: 30
-  register: __masters
+  register: __got_masters
   run_once: true
 
 - name: Remove replaced agents from the registry of the leading master
-  when: __masters.members.mesos_master[inventory_hostname].mode == 'leader'
+  when: __got_masters.members.mesos_master[inventory_hostname].mode == 'leader'
   vars:
-    __registered: "{{ __known.json.slaves | selectattr('active') | map(attribute='hostname') }}"
-    __replaced: "{{ __known.json.recovered_slaves | default([]) | selectattr('hostname', 'in', __registered) }}"
+    __registered: "{{ __got_known.json.slaves | selectattr('active') | map(attribute='hostname') }}"
+    __replaced: "{{ __got_known.json.recovered_slaves | default([]) | selectattr('hostname', 'in', __registered) }}"
   block:
     - name: Get the list of agents from the master
       aurora.cluster.cluster_request:
         host: "{{ inventory_hostname }}"
-        port: "{{ __masters.members.mesos_master[inventory_hostname].port }}"
+        port: "{{ __got_masters.members.mesos_master[inventory_hostname].port }}"
         path: /state
-      register: __known
+      register: __got_known
 
     - name: Mark replaced agents as gone
       aurora.cluster.cluster_request:
         host: "{{ inventory_hostname }}"
-        port: "{{ __masters.members.mesos_master[inventory_hostname].port }}"
+        port: "{{ __got_masters.members.mesos_master[inventory_hostname].port }}"
         path: /api/v1
         post: {type: MARK_AGENT_GONE, mark_agent_gone: {agent_id: {value: "{{ item.id }}"}}}
       loop: "{{ __replaced }}"

@@ -1,10 +1,10 @@
 ---
-# Waits until the jobs' tasks run, and says what is there again, with `saved`: what the backup says of itself.
+# Waits until the jobs' tasks run, and says what is there again, with `_run_saved`: what the backup says of itself.
 - name: Wait until Aurora has replaced lost tasks and all tasks are running
   aurora.cluster.aurora_reconciliation:
     schedulers: "{{ groups['aurora_scheduler'] | aurora.cluster.members(hostvars, 'aurora_scheduler') }}"
     masters: "{{ groups['mesos_master'] | aurora.cluster.members(hostvars, 'mesos_master') }}"
-  register: __tasks
+  register: __got_tasks
   failed_when: false # the restore is done, and the report names the waiting tasks
   run_once: true
   when: groups['aurora_scheduler'] | default([]) | length > 0 and groups['mesos_master'] | default([]) | length > 0
@@ -12,7 +12,7 @@
 - name: Count the znodes and find the leading scheduler
   aurora.cluster.cluster_state:
     members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
-  register: __there
+  register: __got_there
   run_once: true
 
 - name: Ask the leading scheduler for its jobs
@@ -21,23 +21,23 @@
     port: "{{ item.value.port }}"
     path: /apibeta/getJobs
     post: {}
-  loop: "{{ __there.members.aurora_scheduler | default({}) | dict2items | selectattr('value.mode', 'equalto', 'leader') }}"
+  loop: "{{ __got_there.members.aurora_scheduler | default({}) | dict2items | selectattr('value.mode', 'equalto', 'leader') }}"
   loop_control: {label: "{{ item.key }}"}
-  register: __jobs
+  register: __got_jobs
   failed_when: false # the restore is done, and this only counts
   run_once: true
 
 - name: Report what was restored
   aurora.cluster.show:
-    lines: "{{ saved | aurora.cluster._restored(__there.members, __jobs.results | map(attribute='json', default=none) | first | default(none),
-      __tasks) }}"
+    lines: "{{ _run_saved | aurora.cluster._restored(__got_there.members, __got_jobs.results | map(attribute='json', default=none) | first | default(none),
+      __got_tasks) }}"
   run_once: true
 
 - name: Fail if no tasks are running
   ansible.builtin.fail:
     msg: >-
-      The backup was restored, but after {{ __tasks.waited | int }} s none of the cluster's {{ __tasks.tasks }} tasks is running. See the report above for
-      details. Check that the agents are registered and have free capacity (aurora.cluster.status). Aurora will start the tasks as soon as it can; you do not
-      need to run the restore again.
+      The backup was restored, but after {{ __got_tasks.waited | int }} s none of the cluster's {{ __got_tasks.tasks }} tasks is running. See the report
+      above for details. Check that the agents are registered and have free capacity (aurora.cluster.status). Aurora will start the tasks as soon as it can;
+      you do not need to run the restore again.
   run_once: true
-  when: __tasks.tasks | default(0) > 0 and __tasks.waiting | length == __tasks.tasks
+  when: __got_tasks.tasks | default(0) > 0 and __got_tasks.waiting | length == __got_tasks.tasks

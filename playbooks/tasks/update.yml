@@ -128,8 +128,8 @@
         schedulers: "{{ groups['aurora_scheduler'] | aurora.cluster.members(hostvars, 'aurora_scheduler') }}"
         masters: "{{ groups['mesos_master'] | aurora.cluster.members(hostvars, 'mesos_master') }}"
         ignored: "{{ __ignored }}"
-      register: __tasks
-      failed_when: __tasks.failed | default(false) or __tasks.waiting | length > 0
+      register: __got_tasks
+      failed_when: __got_tasks.failed | default(false) or __got_tasks.waiting | length > 0
       run_once: true
       when: __aurora_cluster_tasks is not skipped
 

@@ -34,11 +34,11 @@
 
     - name: "Fetch the state archive: {{ _common_component }}"
       ansible.builtin.fetch:
-        src: /root/.aurora-cluster-{{ _common_component }}/{{ index }}.tar.gz
-        dest: "{{ _common_saved_in }}/{{ _common_component }}-{{ index }}.tar.gz"
+        src: /root/.aurora-cluster-{{ _common_component }}/{{ __index }}.tar.gz
+        dest: "{{ _common_saved_in }}/{{ _common_component }}-{{ __index }}.tar.gz"
         flat: true
       loop: "{{ _common_seen.directories }}"
-      loop_control: {index_var: index}
+      loop_control: {index_var: __index}
   rescue:
     - name: "Report the failure to save the state: {{ _common_component }}"
       ansible.builtin.fail:

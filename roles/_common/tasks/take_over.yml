@@ -16,10 +16,10 @@
 
 - name: "Unpack the saved state: {{ _common_component }}"
   ansible.builtin.unarchive: # noqa: no-same-owner # the state belongs to the daemon's user
-    src: "{{ _common_saved_in }}/{{ _common_component }}-{{ index }}.tar.gz"
+    src: "{{ _common_saved_in }}/{{ _common_component }}-{{ __index }}.tar.gz"
     dest: "{{ item }}/replaced-by"
   loop: "{{ _common_seen.directories }}"
-  loop_control: {index_var: index}
+  loop_control: {index_var: __index}
 
 - name: "Replace the current state with the saved state: {{ _common_component }}"
   ansible.builtin.include_tasks: _put_aside.yml

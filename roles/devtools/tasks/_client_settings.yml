@@ -1,16 +1,16 @@
 ---
 - name: Check the login's name
   ansible.builtin.fail:
-    msg: Nothing has been written. {{ problem }}
+    msg: Nothing has been written. {{ __problem }}
   vars:
-    known: "{{ 'aurora_cluster_logins' | aurora.cluster._read | list + ['operator'] }}"
-    problem: >-
+    __known: "{{ 'aurora_cluster_logins' | aurora.cluster._read | list + ['operator'] }}"
+    __problem: >-
       {% if groups['aurora_scheduler'] | default([]) | length == 0 %}The group aurora_scheduler has no hosts.
-      {%- elif _common_secured and __devtools_login not in known %}Set client_settings_login to one of {{ known | join(', ') }}, or add the
+      {%- elif _common_secured and __devtools_login not in __known %}Set client_settings_login to one of {{ __known | join(', ') }}, or add the
       login to aurora_cluster_logins and run aurora.cluster.site.
       {%- elif __devtools_login and not _common_secured %}The cluster has no logins, because aurora_cluster_security is none. Unset client_settings_login.
       {%- endif %}
-  when: problem | default('', true) | length > 0
+  when: __problem | default('', true) | length > 0
   run_once: true
 
 - name: Ask the schedulers
@@ -49,56 +49,56 @@
     ansible_connection: local
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
     ansible_become: false
-    asked: "{{ ansible_play_hosts | select('in', groups['aurora_scheduler']) }}"
-    leader: "{{ asked | zip(asked | map('extract', hostvars, '__devtools_tried') | map(attribute='status', default=0))
+    __asked: "{{ ansible_play_hosts | select('in', groups['aurora_scheduler']) }}"
+    __leader: "{{ __asked | zip(__asked | map('extract', hostvars, '__devtools_tried') | map(attribute='status', default=0))
       | selectattr(1, 'eq', 200) | map('first') | first | default('') }}"
-    directory: "{{ 'client_settings_directory' | aurora.cluster._read | expanduser | realpath }}/{{ __devtools_login or 'everybody' }}"
-    certificate: "{{ devtools_cluster_name }}.crt"
-    entry: "{{ {'name': devtools_cluster_name, 'slave_root': devtools_slave_root}
+    __directory: "{{ 'client_settings_directory' | aurora.cluster._read | expanduser | realpath }}/{{ __devtools_login or 'everybody' }}"
+    __certificate: "{{ devtools_cluster_name }}.crt"
+    __entry: "{{ {'name': devtools_cluster_name, 'slave_root': devtools_slave_root}
       | combine({'images': devtools_images} if devtools_images | length > 0 else {},
         {'login': __devtools_login, 'password': __devtools_password} if _common_secured else {},
-        hostvars | aurora.cluster._client_settings(groups, certificate, false)) }}"
+        hostvars | aurora.cluster._client_settings(groups, __certificate, false)) }}"
   block:
     - name: Fail if no scheduler accepted the login
       ansible.builtin.fail:
         msg: |-
           Nothing has been written, because no scheduler accepted the settings. If you have changed the inventory, run aurora.cluster.site first.
-          {% for host in asked %}
+          {% for host in __asked %}
           - {{ host }}: {{ hostvars[host].__devtools_tried.msg | default('no answer') | trim }}
           {% endfor %}
-      when: leader | length == 0
+      when: __leader | length == 0
 
     # A directory that the user chose keeps its mode. The files have their own.
     - name: Create the directory
       ansible.builtin.file: # noqa: risky-file-permissions
-        path: "{{ directory }}"
+        path: "{{ __directory }}"
         state: directory
 
     - name: Keep the settings out of git
       ansible.builtin.lineinfile:
-        path: "{{ directory }}/.gitignore"
+        path: "{{ __directory }}/.gitignore"
         line: "{{ item }}"
         create: true
         mode: "0644"
-      loop: ["/.gitignore", "/{{ certificate }}", "/{{ devtools_cluster_name }}.json"]
+      loop: ["/.gitignore", "/{{ __certificate }}", "/{{ devtools_cluster_name }}.json"]
 
     - name: Write the cluster's settings
       ansible.builtin.copy:
-        content: "{{ [entry] | to_nice_json }}\n"
-        dest: "{{ directory }}/{{ devtools_cluster_name }}.json"
+        content: "{{ [__entry] | to_nice_json }}\n"
+        dest: "{{ __directory }}/{{ devtools_cluster_name }}.json"
         mode: "0600"
       no_log: true
 
     - name: Write the certificate of the authority
       ansible.builtin.copy:
-        content: "{{ hostvars[leader].__devtools_authority.content | b64decode }}"
-        dest: "{{ directory }}/{{ certificate }}"
+        content: "{{ hostvars[__leader].__devtools_authority.content | b64decode }}"
+        dest: "{{ __directory }}/{{ __certificate }}"
         mode: "0644"
       when: _common_tls
 
     - name: Show the directory
       aurora.cluster.show:
         lines:
-          - The settings are in {{ directory }}. Copy its files to ~/.aurora/clusters.d on the user's computer.{{
+          - The settings are in {{ __directory }}. Copy its files to ~/.aurora/clusters.d on the user's computer.{{
             ' They contain the password, so send them privately.' if _common_secured else '' }}
       when: not ansible_check_mode

@@ -8,28 +8,28 @@
 
 - name: Validate the requested machines
   ansible.builtin.assert:
-    that: problems | length == 0
+    that: __problems | length == 0
     quiet: true
     fail_msg: |-
       Nothing was changed in the cloud:
-      {% for problem in problems %}
+      {% for problem in __problems %}
       - {{ problem }}
       {% endfor %}
   vars:
-    checks:
+    __checks:
       - wrong: "{{ instances_cloudstack_machines | length == 0 }}"
         text: "instances_cloudstack_machines is empty: list the machines to create. To remove all machines, use destroy.yml."
       - wrong: "{{ instances_cloudstack_public_key_file | length > 0 and not __instances_cloudstack_key_file.stat.exists }}"
         text: "instances_cloudstack_public_key_file: {{ instances_cloudstack_public_key_file }} not found.
           Specify your public key file, or create one with `ssh-keygen -t ed25519`."
-      - wrong: "{{ closed and 'instances_cloudstack_admin_cidrs' | aurora.cluster._read | length == 0 }}"
+      - wrong: "{{ __closed and 'instances_cloudstack_admin_cidrs' | aurora.cluster._read | length == 0 }}"
         text: "instances_cloudstack_admin_cidrs is empty, so the machines would be unreachable. List the networks you connect from, such as 203.0.113.7/32."
-      - wrong: "{{ unused | length > 0 }}"
-        text: "{{ unused | map('regex_replace', '^', 'instances_cloudstack_') | join(', ') }} would have no effect {{ __instances_cloudstack_kind.name }}:
+      - wrong: "{{ __unused | length > 0 }}"
+        text: "{{ __unused | map('regex_replace', '^', 'instances_cloudstack_') | join(', ') }} would have no effect {{ __instances_cloudstack_kind.name }}:
           restore the default. {{ __instances_cloudstack_kind.remedy }}"
-    unused: "{{ __instances_cloudstack_asked | dict2items | selectattr('value') | map(attribute='key') | select('in', __instances_cloudstack_kind.unused) }}"
-    closed: "{{ __instances_cloudstack_has_group or instances_cloudstack_public_access | length > 0 }}"
-    problems: "{{ checks | selectattr('wrong') | map(attribute='text') | list }}"
+    __unused: "{{ __instances_cloudstack_asked | dict2items | selectattr('value') | map(attribute='key') | select('in', __instances_cloudstack_kind.unused) }}"
+    __closed: "{{ __instances_cloudstack_has_group or instances_cloudstack_public_access | length > 0 }}"
+    __problems: "{{ __checks | selectattr('wrong') | map(attribute='text') | list }}"
 
 - name: Create the machines and remove stale host keys
   block:
@@ -46,12 +46,12 @@
         key_pair:
           name: "{{ instances_cloudstack_key_pair }}"
           public_key_file: "{{ __instances_cloudstack_public_key_file | default(omit, true) }}"
-        security_group: "{{ group if __instances_cloudstack_has_group else omit }}"
+        security_group: "{{ __group if __instances_cloudstack_has_group else omit }}"
         public_access: "{{ __instances_cloudstack_public_access if instances_cloudstack_public_access | length > 0 else omit }}"
         spread: "{{ instances_cloudstack_spread }}"
         job_timeout: "{{ instances_cloudstack_timeout }}"
       vars:
-        group:
+        __group:
           name: "{{ instances_cloudstack_security_group }}"
           admin_cidrs: "{{ 'instances_cloudstack_admin_cidrs' | aurora.cluster._read }}"
           admin_ports: "{{ instances_cloudstack_admin_ports }}"
@@ -74,35 +74,35 @@
         path: "{{ instances_cloudstack_known_hosts }}"
         name: "{{ item }}"
         state: absent
-      loop: "{{ (new | map(attribute='address') + new | map(attribute='public_address') + forwarded + reached) | select | unique }}"
+      loop: "{{ (__new | map(attribute='address') + __new | map(attribute='public_address') + __forwarded + __reached) | select | unique }}"
       vars:
-        forwarded: >-
-          {{ new | selectattr('ssh_port') | map(attribute='ssh_address') | zip(new | selectattr('ssh_port') | map(attribute='ssh_port'))
+        __forwarded: >-
+          {{ __new | selectattr('ssh_port') | map(attribute='ssh_address') | zip(__new | selectattr('ssh_port') | map(attribute='ssh_port'))
           | map('join', ']:') | map('regex_replace', '^', '[') | list }}
-        listed: "{{ __instances_cloudstack_done.deployed | default([]) | select('in', hostvars) | map('extract', hostvars) | list }}"
-        reached: "{{ listed | map(attribute='ansible_host', default='') | list }}"
-        new: "{{ __instances_cloudstack_done.machines | default([]) | selectattr('name', 'in', __instances_cloudstack_done.deployed | default([])) | list }}"
+        __listed: "{{ __instances_cloudstack_done.deployed | default([]) | select('in', hostvars) | map('extract', hostvars) | list }}"
+        __reached: "{{ __listed | map(attribute='ansible_host', default='') | list }}"
+        __new: "{{ __instances_cloudstack_done.machines | default([]) | selectattr('name', 'in', __instances_cloudstack_done.deployed | default([])) | list }}"
 
 - name: Check that the inventory lists the machines
   ansible.builtin.assert:
-    that: missing | length == 0
+    that: __missing | length == 0
     quiet: true
     fail_msg: >-
-      {{ missing | join(', ') }}: running in the cloud, but not in the inventory. The inventory file must specify the same account, project and cluster
+      {{ __missing | join(', ') }}: running in the cloud, but not in the inventory. The inventory file must specify the same account, project and cluster
       ({{ instances_cloudstack_cluster }}); see inventory/cloudstack.
   vars:
-    missing: "{{ instances_cloudstack_machines | map(attribute='name') | difference(groups['all']) }}"
+    __missing: "{{ instances_cloudstack_machines | map(attribute='name') | difference(groups['all']) }}"
   when: not ansible_check_mode
 
 - name: Check that the inventory uses the forwarded ports
   ansible.builtin.assert:
-    that: unreached | length == 0
+    that: __unreached | length == 0
     quiet: true
     fail_msg: >-
-      {{ unreached | join(', ') }}: reachable only through a forwarded port, which the inventory does not use. Add this line to the inventory's cloudstack.yml:
-      "ansible_host: [port_forward, public, default]"
+      {{ __unreached | join(', ') }}: reachable only through a forwarded port, which the inventory does not use. Add this line to the inventory's
+      cloudstack.yml: "ansible_host: [port_forward, public, default]"
   vars:
-    forwarded: "{{ __instances_cloudstack_done.machines | selectattr('ssh_port') | map(attribute='name') | list }}"
-    ports: "{{ forwarded | map('extract', hostvars) | map(attribute='ansible_port', default=0) }}"
-    unreached: "{{ forwarded | zip(ports) | rejectattr(1) | map('first') | list }}"
+    __forwarded: "{{ __instances_cloudstack_done.machines | selectattr('ssh_port') | map(attribute='name') | list }}"
+    __ports: "{{ __forwarded | map('extract', hostvars) | map(attribute='ansible_port', default=0) }}"
+    __unreached: "{{ __forwarded | zip(__ports) | rejectattr(1) | map('first') | list }}"
   when: not ansible_check_mode

@@ -8,15 +8,15 @@
 
 - name: Validate the requested machines
   ansible.builtin.assert:
-    that: problems | length == 0
+    that: __problems | length == 0
     quiet: true
     fail_msg: |-
       Nothing was changed in the cloud:
-      {% for problem in problems %}
+      {% for problem in __problems %}
       - {{ problem }}
       {% endfor %}
   vars:
-    checks:
+    __checks:
       - wrong: "{{ instances_exoscale_machines | length == 0 }}"
         text: "instances_exoscale_machines is empty: list the machines to create. To remove all machines, use destroy.yml."
       - wrong: "{{ instances_exoscale_public_key_file | length > 0 and not __instances_exoscale_key_file.stat.exists }}"
@@ -24,14 +24,14 @@
           Specify your public key file, or create one with `ssh-keygen -t ed25519`."
       - wrong: "{{ instances_exoscale_security_group | length > 0 and 'instances_exoscale_admin_cidrs' | aurora.cluster._read | length == 0 }}"
         text: "instances_exoscale_admin_cidrs is empty, so the machines would be unreachable. List the networks you connect from, such as 203.0.113.7/32."
-      - wrong: "{{ instances_exoscale_security_group | length == 0 and of_group | length > 0 }}"
-        text: "{{ of_group | join(', ') }} would have no effect without a security group: restore the default, or set instances_exoscale_security_group."
-    of_group: >-
+      - wrong: "{{ instances_exoscale_security_group | length == 0 and __of_group | length > 0 }}"
+        text: "{{ __of_group | join(', ') }} would have no effect without a security group: restore the default, or set instances_exoscale_security_group."
+    __of_group: >-
       {{ (['instances_exoscale_admin_cidrs'] if 'instances_exoscale_admin_cidrs' | aurora.cluster._read else [])
       + (['instances_exoscale_team_cidrs'] if 'instances_exoscale_team_cidrs' | aurora.cluster._read else [])
       + (['instances_exoscale_peer_cidrs'] if 'instances_exoscale_peer_cidrs' | aurora.cluster._read else [])
       + (['instances_exoscale_public_ports'] if 'instances_exoscale_public_ports' | aurora.cluster._read else []) }}
-    problems: "{{ checks | selectattr('wrong') | map(attribute='text') | list }}"
+    __problems: "{{ __checks | selectattr('wrong') | map(attribute='text') | list }}"
 
 - name: Create the machines and remove stale host keys
   block:
@@ -46,12 +46,12 @@
         key_pair:
           name: "{{ instances_exoscale_key_pair }}"
           public_key_file: "{{ __instances_exoscale_public_key_file | default(omit, true) }}"
-        security_group: "{{ group if instances_exoscale_security_group | length > 0 else omit }}"
+        security_group: "{{ __group if instances_exoscale_security_group | length > 0 else omit }}"
         spread: "{{ instances_exoscale_spread }}"
         zones: "{{ instances_exoscale_zones }}"
         job_timeout: "{{ instances_exoscale_timeout }}"
       vars:
-        group:
+        __group:
           name: "{{ instances_exoscale_security_group }}"
           admin_cidrs: "{{ 'instances_exoscale_admin_cidrs' | aurora.cluster._read }}"
           admin_ports: "{{ instances_exoscale_admin_ports }}"
@@ -74,19 +74,19 @@
         path: "{{ instances_exoscale_known_hosts }}"
         name: "{{ item }}"
         state: absent
-      loop: "{{ (new | map(attribute='public_address') + reached) | select | unique }}"
+      loop: "{{ (__new | map(attribute='public_address') + __reached) | select | unique }}"
       vars:
-        listed: "{{ __instances_exoscale_done.deployed | default([]) | select('in', hostvars) | map('extract', hostvars) | list }}"
-        reached: "{{ listed | map(attribute='ansible_host', default='') | list }}"
-        new: "{{ __instances_exoscale_done.machines | default([]) | selectattr('name', 'in', __instances_exoscale_done.deployed | default([])) | list }}"
+        __listed: "{{ __instances_exoscale_done.deployed | default([]) | select('in', hostvars) | map('extract', hostvars) | list }}"
+        __reached: "{{ __listed | map(attribute='ansible_host', default='') | list }}"
+        __new: "{{ __instances_exoscale_done.machines | default([]) | selectattr('name', 'in', __instances_exoscale_done.deployed | default([])) | list }}"
 
 - name: Check that the inventory lists the machines
   ansible.builtin.assert:
-    that: missing | length == 0
+    that: __missing | length == 0
     quiet: true
     fail_msg: >-
-      {{ missing | join(', ') }}: running on Exoscale, but not in the inventory. The inventory file must use the same API key and cluster name ({{
+      {{ __missing | join(', ') }}: running on Exoscale, but not in the inventory. The inventory file must use the same API key and cluster name ({{
       instances_exoscale_cluster }}); see inventory/exoscale.
   vars:
-    missing: "{{ instances_exoscale_machines | map(attribute='name') | difference(groups['all']) }}"
+    __missing: "{{ instances_exoscale_machines | map(attribute='name') | difference(groups['all']) }}"
   when: not ansible_check_mode

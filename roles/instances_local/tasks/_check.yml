@@ -2,9 +2,9 @@
 - name: Check this computer and the requested machines
   ansible.builtin.command:
     argv: ["{{ __instances_local_python }}", "{{ role_path }}/files/check_host.py"]
-    stdin: "{{ wish | to_json }}"
+    stdin: "{{ __wish | to_json }}"
   vars:
-    wish:
+    __wish:
       directory: "{{ instances_local_directory }}"
       subnet: "{{ instances_local_subnet }}"
       bridge: "{{ __instances_local_bridge }}"
@@ -34,9 +34,9 @@
 
 - name: Report differences from the inventory
   ansible.builtin.debug:
-    msg: "{{ __instances_local_answer.notes + unwanted }}"
+    msg: "{{ __instances_local_answer.notes + __unwanted }}"
   vars:
-    unwanted: >-
+    __unwanted: >-
       {{ __instances_local_answer.extra | map('regex_replace', '$',
          ' is no longer in the inventory. It was not changed; destroy.yml removes it with the rest of its set.') | list }}
   when: (__instances_local_answer.notes + __instances_local_answer.extra) | length > 0

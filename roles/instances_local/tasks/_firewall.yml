@@ -9,9 +9,9 @@
 
 - name: Show the changes to the firewall
   aurora.cluster.show:
-    lines: "{{ [heading] + __instances_local_allowed.stdout_lines }}"
+    lines: "{{ [__heading] + __instances_local_allowed.stdout_lines }}"
   vars:
-    heading: >-
+    __heading: >-
       The firewall of this computer {{ 'would be' if ansible_check_mode else 'was' }} changed for the machine set {{ instances_local_cluster }}.
       {{- ' Removing the set removes its rules.' if __instances_local_action == 'add' else '' }}
   when: __instances_local_allowed.stdout | length > 0

@@ -12,16 +12,16 @@
 
 - name: Power the machines off
   aurora.cluster.local_processes:
-    processes: "{{ processes }}"
+    processes: "{{ __processes }}"
     state: stopped
   vars:
-    processes: >-
-      {%- set processes = [] -%}
+    __processes: >-
+      {%- set __processes = [] -%}
       {%- for file in __instances_local_found.files -%}
-      {%-   set _ = processes.append({
+      {%-   set _ = __processes.append({
               'name': instances_local_cluster ~ '-' ~ (file.path | basename), 'directory': file.path}) -%}
       {%- endfor -%}
-      {{- processes -}}
+      {{- __processes -}}
 
 - name: Close SSH connections and remove leftover processes and cgroups
   ansible.builtin.command:

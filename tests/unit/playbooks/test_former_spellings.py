@@ -96,7 +96,7 @@ def test_parts_of_playbooks():
     """With what is given to them, as `why` here."""
     for name in _renamed.INTERNAL_PLAYBOOKS:
         told, goes_on = yaml.safe_load((ROOT / f"playbooks/{name}.yml").read_text())
-        assert told["vars"] == {"former": name}
+        assert told["vars"] == {"_run_former": name}
         assert (told["ansible.builtin.import_playbook"], goes_on["ansible.builtin.import_playbook"]) == (
             "_former.yml",
             f"_{name}.yml",

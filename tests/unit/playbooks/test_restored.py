@@ -67,7 +67,11 @@ def test_a_restore_ends_with_what_there_is(tmp_path, ports):
     groups = {name: {"hosts": {"127.0.0.1": host}} for name in ("zookeeper", "aurora_scheduler")}
     (tmp_path / "inventory.json").write_text(json.dumps({"aurora_cluster": {"children": groups}}))
     tasks = {"ansible.builtin.include_tasks": str(ROOT / "playbooks/tasks/restored.yml")}
-    play = {"hosts": "aurora_cluster", "gather_facts": False, "tasks": [{**tasks, "vars": {"saved": {"made": "noon"}}}]}
+    play = {
+        "hosts": "aurora_cluster",
+        "gather_facts": False,
+        "tasks": [{**tasks, "vars": {"_run_saved": {"made": "noon"}}}],
+    }
     (tmp_path / "play.yml").write_text(json.dumps([play]))
     result = run_ansible(
         ["ansible-playbook", "-i", tmp_path / "inventory.json", tmp_path / "play.yml"],
@@ -82,7 +86,7 @@ def test_a_restore_ends_with_what_there_is(tmp_path, ports):
 def test_a_restore_after_which_no_task_runs_is_a_failure(tmp_path, waiting, status):
     """On new machines it ended well, and nobody ran."""
     tasks = yaml.safe_load((ROOT / "playbooks/tasks/restored.yml").read_text())
-    given = {"__tasks": {"tasks": 2, "waiting": waiting, "waited": 660.2}}
+    given = {"__got_tasks": {"tasks": 2, "waiting": waiting, "waited": 660.2}}
     play = {"hosts": "localhost", "gather_facts": False, "vars": given}
     play["tasks"] = [task for task in tasks if "ansible.builtin.fail" in task]
     (tmp_path / "play.yml").write_text(json.dumps([play]))

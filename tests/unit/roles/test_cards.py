@@ -37,7 +37,7 @@ def test_operations_reach_every_daemon(component):
     reached = [
         name
         for play in load("playbooks/_in_order.yml")
-        for name in played.get(play["ansible.builtin.import_playbook"], [play.get("vars", {}).get("component")])
+        for name in played.get(play["ansible.builtin.import_playbook"], [play.get("vars", {}).get("_run_component")])
     ]
     assert component in reached, "give its card a health page, or import its own play in _in_order.yml"
 
