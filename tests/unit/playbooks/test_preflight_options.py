@@ -67,7 +67,9 @@ def test_a_playbook_without_preflight_warns_of_names_like_its_own_options(monkey
 
 @pytest.mark.parametrize("value", [{"a": {"rack": 1}}, True, 1.5, "{{ ansible_facts.of_another_role }}"])
 def test_an_option_is_checked_only_by_the_playbooks_that_use_it(checked, value):
-    change = set_on_agents(machines=value, jobs_timeout="5 minutes", backup_schedule={"hour": 3})
+    change = set_on_agents(
+        machines=value, jobs_timeout="5 minutes", backup_schedule={"hour": 3}, build_command=["make"]
+    )
     for playbook in ("aurora.cluster.site", "playbooks/backup.yml"):
         assert checked(change, playbook=playbook).problems == []
     (line,) = checked(change, playbook="aurora.cluster.drain").problems
