@@ -182,6 +182,7 @@ UPDATE = re.compile(r"/update/([\w-]+)\s*$", re.MULTILINE)  # in the page that `
 CRON = "Scheduling this cron job will:"  # in what `aurora job diff` prints
 STOPPED = "Restart failures threshold reached"  # Apache's client says this, and then exits with 0
 ONE_JOB = re.compile(r"\s*[^/\s*?\[]+\s*(/\s*[^/\s*?\[]+\s*){3}")
+CHANGING = {("job", "create"), ("job", "killall"), ("job", "restart"), ("update", "start")}
 LONGEST_PAUSE = 5  # seconds by which the client may notice the end of a watch late
 INTERNAL = ("began", "ended", "service")  # what is known of a task and not returned
 
@@ -219,6 +220,7 @@ class Job:
         self.file = module.params["file"]
         self.earlier: set[str] = set()  # ids of tasks that ended before the job was launched
         self.waits_for = ""  # what the job's tasks were last seen to do, while it is waited for
+        self.changed = False  # whether a command that changes the job was accepted, or is still at work
         self.complaint = ""  # the standard error of the client's last command
 
     def aurora(self, *arguments: str, accept: tuple = (0,)) -> tuple[int, str]:
@@ -227,6 +229,7 @@ class Job:
         code, out, err = LATE, "", ""
         if left > 0:
             code, out, err = self.module.run_command([self.timeout, f"{left:.1f}", self.client, *arguments])
+            self.changed |= arguments[:2] in CHANGING and code in (0, LATE)
         self.complaint = err.strip()
         command = " ".join(["aurora", *arguments])
         if code == LATE:
@@ -240,7 +243,7 @@ class Job:
         return code, out
 
     def fail(self, message: str, **more) -> None:
-        self.module.fail_json(msg=f"{self.key}: {message}", **more)
+        self.module.fail_json(msg=f"{self.key}: {message}", changed=self.changed, **more)
 
     def with_file(self, *verb: str, accept: tuple = (0,)) -> tuple[int, str]:
         bindings = [f"{name}={value}" for name, value in self.module.params["bind"].items()]
