@@ -1,5 +1,5 @@
 ---
-# Imported before something is lost for good or replaced, with `_run_loss`: what that would be, in whole sentences.
+# Imported before something is lost for good or replaced, with `_run_loss`: a description of the loss, in whole sentences.
 - name: Require the cluster name as confirmation
   ansible.builtin.fail:
     msg: >-

@@ -1,5 +1,5 @@
 ---
-# Waits until the jobs' tasks run, and says what is there again, with `_run_saved`: what the backup says of itself.
+# Waits until the jobs' tasks run, and reports the restored state. `_run_saved` is the backup's manifest.
 - name: Wait until Aurora has replaced lost tasks and all tasks are running
   aurora.cluster.aurora_reconciliation:
     schedulers: "{{ groups['aurora_scheduler'] | aurora.cluster.members(hostvars, 'aurora_scheduler') }}"

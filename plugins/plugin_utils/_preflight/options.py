@@ -72,9 +72,7 @@ def list_users(option: str) -> tuple[str, ...]:
 def list_unused_options(known: Known) -> set[str]:
     """Return the options that no playbook of this run reads. A variable with such a name may belong to somebody else's role."""
     running = list_running_playbooks()
-    of_build = [
-        name for name in known.options if known.role_of(name) == "build"
-    ]  # only the playbook build runs this role
+    of_build = [name for name in known.options if name.startswith("build_")]  # a role that only the playbook build runs
     return {option for option in [*list_options(known), *of_build] if running.isdisjoint(list_users(option))}
 
 

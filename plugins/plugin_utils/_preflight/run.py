@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Which of the collection's playbooks belong to this run: those on the command line, and their imports."""
+"""Which of the collection's playbooks belong to this run: those on the command line, and their imports. Also what lies beside a user's playbook."""
 
 from __future__ import annotations
 
 import functools
 import os
 import re
+from collections.abc import Iterator, Set
 from pathlib import Path
 
 from ansible import context
@@ -14,6 +15,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles im
 
 PLAYBOOKS = Path(COLLECTION, "playbooks").resolve()
 IMPORT = re.compile(r"""^[^#\n]*\bimport_playbook["']?:\s*["']?([^\s"',}]+)""", re.MULTILINE)
+VARIABLE = re.compile(r"^(\w+):", re.MULTILINE)
 
 
 def _locate(name: str, directory: Path) -> Path:
@@ -37,3 +39,18 @@ def _follow_imports(called: tuple[str, ...]) -> frozenset[str]:
 def list_running_playbooks() -> frozenset[str]:
     """Return the names of the playbooks. An import by a template is not followed; that playbook checks an option when it reads the option."""
     return _follow_imports(tuple(context.CLIARGS.get("args") or ()))
+
+
+def describe_unread_variables(wanted: Set[str]) -> Iterator[str]:
+    """Yield a warning for each file beside a user's playbook that sets a wanted name. Ansible gives its variables only to that playbook's own plays."""
+    directories = {_locate(name, Path()).parent for name in context.CLIARGS.get("args") or ()} - {PLAYBOOKS}
+    for directory in sorted(directories):
+        for file in sorted([*directory.glob("group_vars/**/*"), *directory.glob("host_vars/**/*")]):
+            if file.suffix not in ("", ".yml", ".yaml") or not file.is_file() or not os.access(file, os.R_OK):
+                continue
+            names = wanted & set(VARIABLE.findall(file.read_text(encoding="utf-8-sig", errors="replace")))
+            if names:
+                yield (
+                    f"{file} has no effect on the collection's playbooks, although it sets {', '.join(sorted(names))}: "
+                    "keep group_vars and host_vars beside the inventory, and not beside the playbook"
+                )

@@ -76,6 +76,16 @@ def test_an_option_is_checked_only_by_the_playbooks_that_use_it(checked, value):
     assert "machines" in line
 
 
+def test_variables_beside_a_user_s_playbook_are_named_unless_the_inventory_is_there(checked, tmp_path):
+    for directory, name in {tmp_path / "plays": "zookeeper_java_options", tmp_path: "mesos_slave_port"}.items():
+        (directory / "group_vars").mkdir(parents=True)
+        (directory / "group_vars/all.yml").write_text(f"{name}: 5052\nshop_version: 1\n")
+        (directory / "own.yml").write_text("- import_playbook: aurora.cluster.site\n")
+    apart, beside = (" ".join(checked(playbook=str(tmp_path / name)).warnings) for name in ("plays/own.yml", "own.yml"))
+    assert "has no effect on the collection's playbooks, although it sets zookeeper_java_options: keep" in apart
+    assert "has no effect" not in beside
+
+
 def test_the_imports_of_a_user_s_playbook_count(checked, tmp_path):
     (tmp_path / "own.yml").write_text("# - import_playbook: aurora.cluster.drain\n- import_playbook: 'reset.yml'\n")
     (tmp_path / "reset.yml").write_text("- {ansible.builtin.import_playbook: aurora.cluster.upgrade}\n")
