@@ -23,6 +23,7 @@
       aurora.cluster.machine_info:
         components: "{{ 'all' | aurora.cluster._components | select('in', group_names) }}"
         directories: "{{ hostvars | aurora.cluster.machine_directories(groups, inventory_hostname) }}"
+        compare_firewall: true
       register: _common_machine
 
     - name: Check the running cluster

@@ -20,6 +20,7 @@
       run_once: true
       when:
         - "'plan_detailed_exitcode' | aurora.cluster._read"
-        - hostvars | aurora.cluster.plan_hosts(states=['repair', 'start', 'restart', 'install', 'new']) is not string or __hosts_files | length > 0
+        - hostvars | aurora.cluster.plan_hosts(states=['repair', 'start', 'restart', 'install', 'new']) is not string
+          or __plan.hosts_files | default([]) | length > 0 or __plan.firewalls | default([]) | length > 0
       vars:
-        __hosts_files: "{{ hostvars.values() | selectattr('__aurora_cluster_plan', 'defined') | map(attribute='__aurora_cluster_plan.hosts_files') | flatten }}"
+        __plan: "{{ hostvars.values() | selectattr('__aurora_cluster_plan', 'defined') | map(attribute='__aurora_cluster_plan') | first | default({}) }}"

@@ -303,7 +303,12 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
         (
             "What aurora.cluster.site would do",
             ("COMPONENT", "MACHINE", "PLAN", "WHY"),
-            [*hosts_files(plan["hosts_files"]), *grouped(to_do), *node_exporters(no_exporter, [])],
+            [
+                *hosts_files(plan["hosts_files"]),
+                *grouped(to_do),
+                *node_exporters(no_exporter, []),
+                *grouped(plan["firewalls"]),
+            ],
         ),
     ]
     tables = [table for table in tables if table[2]]
@@ -344,6 +349,7 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
     if (
         not problems
         and not plan["hosts_files"]
+        and not plan["firewalls"]
         and not no_exporter
         and all(row["state"] == SAME for row in plan["rows"])
     ):

@@ -8,6 +8,8 @@ __firewall_drop_in: /etc/systemd/system/nftables.service.d/zz-{{ __firewall_unit
 __firewall_units: "{{ {
     '/etc/systemd/system/' ~ __firewall_unit ~ '.service': {'content': lookup('ansible.builtin.template', 'firewall.service.j2')} | combine(__firewall_rights),
     __firewall_drop_in: {'content': lookup('ansible.builtin.template', 'nftables.conf.j2')} | combine(__firewall_rights)} }}"
+# What the plan compares.
+__firewall_files: "{{ __firewall_units | combine({__firewall_rules: {'content': lookup('ansible.builtin.template', 'firewall.nft.j2'), 'mode': '0600'}}) }}"
 __firewall_rights: {owner: root, group: root, mode: "0644"}
 # By which addresses the machines know each other, and the controller them.
 __firewall_machines: "{{ groups['aurora_cluster'] | map('extract', hostvars) }}"

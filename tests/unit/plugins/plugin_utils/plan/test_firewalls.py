@@ -1,0 +1,67 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The firewalls in the plan and in the status."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.aurora.cluster.plugins.action.machine_info import wants_firewall
+from ansible_collections.aurora.cluster.plugins.module_utils._look.firewall import describe_file
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.firewalls import compare_firewall
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import cluster_plan
+from ansible_collections.aurora.cluster.plugins.plugin_utils._status import cluster_status
+
+WANTED = {"/rules": {"content": "drop\n", "mode": "0600"}, "/unit": {"content": "[Unit]\n", "mode": "0644"}}
+FILES = {"/rules": describe_file(b"drop\n", 0o100600, 0, 0), "/unit": describe_file(b"[Unit]\n", 0o100644, 0, 0)}
+RUNNING = {"files": FILES, "loaded": True, "active": True, "enabled": True}
+
+
+def test_a_firewall_that_matches_needs_no_change():
+    assert compare_firewall(RUNNING, WANTED) is None
+
+
+@pytest.mark.parametrize(
+    ("seen", "state", "reason"),
+    [
+        ({"files": {}, "loaded": False, "active": False, "enabled": False}, "install", "not installed"),
+        ({"loaded": False, "active": False}, "start", "every port is open"),
+        ({"loaded": False}, "start", "every port is open"),
+        ({"active": False}, "start", "not running"),
+        ({"enabled": False}, "repair", "at boot"),
+        ({"files": {"/rules": FILES["/rules"]}}, "repair", "inventory: /unit"),
+        ({"files": {**FILES, "/rules": describe_file(b"accept\n", 0o600, 0, 0)}}, "repair", "inventory: /rules"),
+        ({"files": {**FILES, "/rules": describe_file(b"drop\n", 0o666, 0, 0)}}, "repair", "inventory: /rules"),
+        ({"files": {**FILES, "/rules": describe_file(b"drop\n", 0o600, 1000, 0)}}, "repair", "inventory: /rules"),
+    ],
+)
+def test_each_difference_has_a_state_and_a_reason(seen, state, reason):
+    change = compare_firewall({**RUNNING, **seen}, WANTED)
+    assert change["state"] == state
+    assert change["reason"].endswith(reason)
+
+
+@pytest.mark.parametrize(
+    ("variables", "wanted"),
+    [
+        ({}, False),
+        ({"firewall_enabled": "false"}, False),
+        ({"firewall_enabled": "yes"}, True),
+        ({"firewall_enabled": True, "hosts_state": "absent"}, False),
+    ],
+)
+def test_only_a_firewall_that_site_sets_up_is_compared(variables, wanted):
+    assert wants_firewall({**variables, "inventory_hostname": "a", "hostvars": {"a": variables}}) == wanted
+
+
+@pytest.mark.parametrize("change", [None, {"state": "start", "reason": "the unit is not running"}])
+def test_plan_and_status_show_a_change_and_nothing_else(change):
+    groups = {"aurora_cluster": ["a"]}
+    machine = {
+        "_common_machine": {"firewall": change},
+        "__aurora_cluster_daemons": {"stdout_lines": ["active"]},
+        "__aurora_cluster_state": {"problems": [], "members": {}, "agents": [], "tasks": []},
+    }
+    status = cluster_status(groups, {"a": machine}, [])
+    for lines in (cluster_plan({"a": machine}, groups, ["a"], [])["table"], status["text"]):
+        rows = [" ".join(line.split()) for line in lines if line.startswith("firewall")]
+        assert rows == (["firewall a start the unit is not running"] if change else [])
+    assert ("Plan" in dict(status["facts"])) == (change is None)
