@@ -20,8 +20,8 @@ why() {
 export -f why
 
 if [ "$#" -eq 0 ]; then
-  # These, whole operations, and three of each with TLS take longer than all else together: `make test-operations`. One needs a build of Aurora.
-  export PYTEST_ADDOPTS="-m 'not operation' --durations=15" MEMBERS=one
+  # These and whole operations take longer than all else together: `make test-operations`. One needs a build of Aurora.
+  export PYTEST_ADDOPTS="-m 'not operation' --durations=15"
   unset PYTHONUNBUFFERED # with it, Python reads each local module from its pipe one byte at a time
   left_out=(aurora exoscale grow ha hosts partial sources)
   names=()
@@ -79,7 +79,8 @@ for scenario in "$@"; do
     exit 1
   fi
   log=".cache/molecule/$scenario.log"
-  # The runs of Ansible share their work, except in default and cloudstack. These deploy with the oldest and the newest Ansible, unchanged.
+  # The runs of Ansible share their work, except where a scenario deploys with an unchanged Ansible: default with the oldest, cloudstack and
+  # secured with the newest.
   shared=(python tests/support/run_ansible.py)
   [ "$scenario" != default ] || shared=()
   "${shared[@]}" molecule test --scenario-name "$scenario" 2>&1 | tee "$log"

@@ -1,13 +1,12 @@
 ---
-# Beside inventory.yml: three masters and schedulers, and an agent to move tasks to.
-mesos_master:
-  hosts: &all
-    One.Example.org:
-    Two.Example.org:
-    Three.Example.org:
-mesos_slave:
-  hosts:
-    Two.Example.org:
-    Three.Example.org:
-aurora_scheduler:
-  hosts: *all
+# Added after inventory_additions.yml. tests/test_operations.py shrinks the cluster with an inventory that lacks these members.
+aurora_cluster:
+  children:
+    mesos_master:
+      hosts:
+        node2:
+        Three.Example.org:
+    aurora_scheduler:
+      hosts:
+        node2:
+        Three.Example.org:

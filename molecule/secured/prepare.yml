@@ -2,8 +2,6 @@
 - name: Make the machines awkward, as they are in companies
   hosts: aurora_cluster
   gather_facts: false
-  vars:
-    ansible_user: root
   tasks:
     - name: Add a user whose shell prints the date, and whose sudo has umask 077 and no sbin in its path
       ansible.builtin.shell: |
@@ -28,7 +26,7 @@
         systemctl enable --now node_exporter
       args:
         creates: /etc/systemd/system/node_exporter.service
-      when: inventory_hostname_short == 'Two'
+      when: inventory_hostname == 'node2'
 
     # Not for a fixed time, which a busy computer would spend before the first installation.
     - name: Hold the locks of apt until a few seconds after apt first asks for one

@@ -16,32 +16,54 @@ NETWORK = {name: value for name, value in os.environ.items() if name.startswith(
 
 
 class User:
-    def __init__(self, home: Path) -> None:
+    """The user nobody, or the current user if that is not root. `environment` is added to each command's."""
+
+    def __init__(self, home: Path, **environment: str) -> None:
         self.home = home
         self.project = home / "my cluster"
+        self.environment = {
+            "HOME": str(home),
+            "PATH": f"{home}/venv/bin:/usr/bin:/bin",
+            "LANG": "C.UTF-8",
+            **NETWORK,
+            **environment,
+        }
 
-    def run(self, *command: object, status: int = 0, **environment: str) -> str:
-        """Run a command that is to end so, and return what it said."""
-        done = subprocess.run(
+    def start(self, *command: object, **environment: str) -> subprocess.Popen:
+        """Start a command in the project, with its output in a pipe."""
+        return subprocess.Popen(
             [str(part) for part in command],
             **({"user": "nobody", "group": "nogroup", "extra_groups": []} if os.geteuid() == 0 else {}),
             cwd=self.project,
-            env={
-                "HOME": str(self.home),
-                "PATH": f"{self.home}/venv/bin:/usr/bin:/bin",
-                "LANG": "C.UTF-8",
-                "ANSIBLE_REMOTE_TMP": f"{self.home}/.ansible/tmp",  # nobody has no home in /etc/passwd
-                **NETWORK,
-                **environment,
-            },
-            check=False,
+            env={**self.environment, **environment},
+            stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
             text=True,
         )
-        assert done.returncode == status, done.stdout
-        assert "[WARNING]" not in done.stdout
-        return done.stdout
+
+    def run(self, *command: object, status: int = 0, **environment: str) -> str:
+        """Run a command that is to end so, and return what it said."""
+        process = self.start(*command, **environment)
+        said = process.communicate()[0]
+        assert process.returncode == status, said
+        assert "[WARNING]" not in said, said
+        return said
+
+    def own(self, path: Path) -> None:
+        """Give the user a file, or a directory with its content."""
+        if os.geteuid() == 0:
+            subprocess.run(["chown", "--recursive", "nobody:nogroup", path], check=True)
+
+    def install(self, python: Path | str, *packages: str) -> None:
+        """Install `packages` with pip, and the archive. The user becomes the owner of the files in the home."""
+        self.project.mkdir(exist_ok=True)
+        subprocess.run([ROOT / "tools/build.py", self.home], check=True, stdout=subprocess.DEVNULL)
+        self.own(self.home)
+        self.run(python, "-m", "venv", self.home / "venv")
+        self.run("pip", "install", "--quiet", *packages)
+        (archive,) = self.home.glob("aurora-cluster-*.tar.gz")
+        self.run("ansible-galaxy", "collection", "install", "--offline", archive)
 
 
 @contextmanager
@@ -50,17 +72,10 @@ def installed(*packages: str, files: Iterable[Path]) -> Iterator[User]:
     # Not in pytest's directory, which is root's alone.
     home = Path(subprocess.check_output(["mktemp", "--directory", "--suffix=-installed"], text=True).strip())
     try:
-        user = User(home)
-        user.project.mkdir()
-        subprocess.run([ROOT / "tools/build.py", home], check=True, stdout=subprocess.DEVNULL)
+        user = User(home, ANSIBLE_REMOTE_TMP=f"{home}/.ansible/tmp")  # nobody has no home in /etc/passwd
         subprocess.run(["cp", "--recursive", *files, home], check=True)
-        if os.geteuid() == 0:
-            subprocess.run(["chown", "--recursive", "nobody:nogroup", home], check=True)
         # Debian's own Python: nobody may not read one in root's home.
-        user.run("/usr/bin/python3", "-m", "venv", home / "venv")
-        user.run("pip", "install", "--quiet", *packages)
-        (archive,) = home.glob("aurora-cluster-*.tar.gz")
-        user.run("ansible-galaxy", "collection", "install", "--offline", archive)
+        user.install("/usr/bin/python3", *packages)
         yield user
     finally:
         shutil.rmtree(home)

@@ -7,22 +7,31 @@ import base64
 import contextlib
 import http.client
 import json
-import os
 import ssl
+import subprocess
+import sys
+import tempfile
 import time
 from functools import cached_property
 from pathlib import Path
 
-import yaml
+import pytest
 from scenario import Scenario
 
-HERE = Path(__file__).parents[1]
-MEMBERS = HERE / f"inventory_{os.environ.get('MEMBERS', 'three')}.yml"
-ONE, TWO, THREE = NAMES = ("One.Example.org", "Two.Example.org", "Three.Example.org")
+sys.path.append(str(Path(__file__).parents[1]))
+
+from operator_home import MACHINES, SECRETS_DIRECTORY, VAULT
+from operator_home import OPERATOR as USER
+
+ONE, TWO, THREE = NAMES = ("node1", "node2", "Three.Example.org")
+MASTERS = AGENTS = SCHEDULERS = [*NAMES]
 
 
 class Secured(Scenario):
-    """The machines of inventory_machines.yml by their names in inventory.yml, and runs that can open the vault."""
+    """The machines by their names in the operator's inventory, and playbooks that the operator runs."""
+
+    def __init__(self, inventory: str) -> None:
+        super().__init__(MACHINES.name, Path(inventory), unchanged=True)
 
     @cached_property
     def addresses(self) -> dict[str, str]:
@@ -32,19 +41,30 @@ class Secured(Scenario):
     def machine(self, name: str):
         return super().machine(name.partition(".")[0].lower())
 
-    def command(self, arguments, variables) -> list:
-        return [*super().command(arguments, variables), f"--vault-password-file={HERE / 'vault_password'}"]
+    def start(self, *arguments, cwd=None, variables=None, **environment) -> subprocess.Popen:
+        return USER.start(*self.command(arguments, variables), VAULT, **environment)
 
 
-CLUSTER = Secured("mol-secured", HERE / "inventory.yml", MEMBERS)
-MASTERS, AGENTS, SCHEDULERS = ([*group["hosts"]] for group in yaml.safe_load(MEMBERS.read_text()).values())
-SECRETS = {path.name: path.read_text().strip() for path in (HERE / ".secrets").iterdir() if "." not in path.name}
+CLUSTER = Secured("inventory.yml")
+SECRETS = {path.name: path.read_text().strip() for path in SECRETS_DIRECTORY.iterdir() if "." not in path.name}
 SECRETS["operator"] = "only-for-this-scenario-4711"  # vault_operator
 # A line of each key.
-KEYS = [path.read_text().splitlines()[1] for path in (HERE / ".secrets").glob("*.key")]
+KEYS = [path.read_text().splitlines()[1] for path in SECRETS_DIRECTORY.glob("*.key")]
 OPERATOR = f"operator:{SECRETS['operator']}"
 JOB = "example/www-data/prod/hello"
-TRUST = ssl.create_default_context(cafile=HERE / ".secrets/ca.crt")
+TRUST = ssl.create_default_context(cafile=SECRETS_DIRECTORY / "ca.crt")
+
+
+def make_directory() -> Path:
+    """Return a new directory of the operator, who cannot enter pytest's directories."""
+    directory = Path(tempfile.mkdtemp(dir=USER.home))
+    USER.own(directory)
+    return directory
+
+
+@pytest.fixture
+def tmp_path() -> Path:
+    return make_directory()
 
 
 def ask(

@@ -18,8 +18,8 @@ from kazoo.security import make_acl, make_digest_acl
 LOGIN, JOB = "/etc/aurora-cluster/aurora-executor-zookeeper.json", "/aurora/announcing/prod/shop"
 credential = json.load(open(LOGIN))["auth"][0]["credential"]
 acl = [make_digest_acl(*credential.split(":"), all=True), make_acl("world", "anyone", read=True)]
-executor = KazooClient("One.Example.org:2181", auth_data=[("digest", credential)], default_acl=acl)
-task = KazooClient("One.Example.org:2181")
+executor = KazooClient("node1:2181", auth_data=[("digest", credential)], default_acl=acl)
+task = KazooClient("node1:2181")
 executor.start(60)
 task.start(60)
 member = executor.create(JOB + "/member_", b"{}", ephemeral=True, sequence=True, makepath=True)

@@ -7,15 +7,14 @@ import json
 import time
 
 import pytest
-from conftest import CLUSTER, ONE, SCHEDULERS, THREE, TWO, ask
-from scenario import ROOT
+from conftest import CLUSTER, ONE, SCHEDULERS, THREE, TWO, USER, ask
 
 RULES = "nft list table inet aurora_cluster"
 
 
 def test_aurora_answers_with_tls():
     """The leader does, and the others say who that is."""
-    assert sorted(ask(name, 8443, "/scheduler")[0] for name in SCHEDULERS) == [200, 307, 307][: len(SCHEDULERS)]
+    assert sorted(ask(name, 8443, "/scheduler")[0] for name in SCHEDULERS) == [200, 307, 307]
 
 
 @pytest.mark.parametrize(
@@ -74,7 +73,8 @@ except TimeoutError:
 
 def test_a_new_machine_is_allowed_by_a_machine_outside_the_run(tmp_path):
     """As hosts.yml does under --limit."""
-    allow = {"file": str(ROOT / "playbooks/tasks/allow_in_firewall.yml"), "apply": {"delegate_to": TWO}}
+    playbooks = USER.home / ".ansible/collections/ansible_collections/aurora/cluster/playbooks"
+    allow = {"file": str(playbooks / "tasks/allow_in_firewall.yml"), "apply": {"delegate_to": TWO}}
     play = {"hosts": THREE, "gather_facts": False, "become": True, "vars": {"_run_newcomers": [THREE]}}
     (tmp_path / "allow.yml").write_text(json.dumps([{**play, "tasks": [{"ansible.builtin.include_tasks": allow}]}]))
     machine, file = CLUSTER.machine(TWO), "/etc/aurora-cluster/firewall.nft"
@@ -94,14 +94,14 @@ def test_a_new_machine_is_allowed_by_a_machine_outside_the_run(tmp_path):
 
 
 def test_a_network_that_leaves_out_the_controller_is_refused():
-    run = CLUSTER.play("playbooks/firewall.yml", variables={"firewall_admin_cidrs": ["192.0.2.0/24"]})
+    run = CLUSTER.play("aurora.cluster.firewall", variables={"firewall_admin_cidrs": ["192.0.2.0/24"]})
     assert (run.status != 0, run.changes) == (True, {}), run.said
     assert "nor in firewall_admin_cidrs (192.0.2.0/24). Add the address to firewall_admin_cidrs." in run.words
 
 
 @pytest.mark.operation
 def test_a_machine_that_does_not_see_the_controller_come_in_goes_back_to_its_former_rules():
-    assert CLUSTER.play("playbooks/firewall.yml").status == 0  # whose connection is there for the next run
+    assert CLUSTER.play("aurora.cluster.firewall").status == 0  # whose connection is there for the next run
     machine = CLUSTER.machine(TWO)
     before = machine.check_output(RULES)
     block = "add table inet block; add chain inet block input { type filter hook input priority 0; }"
@@ -111,7 +111,7 @@ def test_a_machine_that_does_not_see_the_controller_come_in_goes_back_to_its_for
     )
     started = time.monotonic()
     wanted = {"firewall_public_ports": [31998], "firewall_undo_after": 20}
-    run = CLUSTER.play("playbooks/firewall.yml", "--limit", TWO, variables=wanted)
+    run = CLUSTER.play("aurora.cluster.firewall", "--limit", TWO, variables=wanted)
     assert run.status != 0, run.said
     time.sleep(max(0, 95 - (time.monotonic() - started)))
     assert machine.check_output(RULES) == before

@@ -18,7 +18,7 @@ jobs = [Service(cluster='example', role='www-data', environment='prod', name='an
 FIND = """
 import time
 from kazoo.client import KazooClient
-zk = KazooClient(hosts="One.Example.org:2181")
+zk = KazooClient(hosts="node1:2181")
 zk.start()
 path, deadline = "/aurora/www-data/prod/announced", time.monotonic() + 30
 while not (zk.exists(path) and zk.get_children(path)) and time.monotonic() < deadline:
@@ -28,9 +28,13 @@ zk.stop()
 """
 
 
-def test_a_second_run_changes_nothing_and_nothing_is_open():
-    run = CLUSTER.play("site.yml", "playbooks/status.yml", "playbooks/audit.yml")
-    assert (run.status, run.changes) == (0, {}), run.said
+def test_a_second_run_changes_nothing_and_nothing_is_open(tmp_path):
+    """With a fact cache that an earlier command has filled, and with two playbooks in one command."""
+    cache = {"ANSIBLE_CACHE_PLUGIN": "jsonfile", "ANSIBLE_CACHE_PLUGIN_CONNECTION": str(tmp_path)}
+    for playbooks in (["aurora.cluster.status"], ["aurora.cluster.site", "aurora.cluster.audit"]):
+        run = CLUSTER.play(*playbooks, **cache)
+        assert (run.status, run.changes) == (0, {}), run.said
+        assert sum("aurora_cluster_zookeeper" in path.read_text() for path in tmp_path.iterdir()) == 3
 
 
 def test_a_task_reaches_its_sandbox_by_its_full_path():

@@ -8,7 +8,7 @@ import json
 import shlex
 
 import pytest
-from conftest import AGENTS, CLUSTER, MASTERS, ONE, OPERATOR, SCHEDULERS, ask, task
+from conftest import AGENTS, CLUSTER, MASTERS, ONE, OPERATOR, SCHEDULERS, ask, make_directory, task
 
 pytestmark = pytest.mark.operation
 
@@ -30,22 +30,22 @@ MILL = "  mill: {{uid: {uid}, logins: mia, directories: [/srv/mill], secrets: {{
 
 
 @pytest.fixture(scope="module")
-def play(tmp_path_factory):
+def play():
     """Run a playbook with the role mill as given, or without that role. Afterwards the scenario's own roles are back."""
-    path = tmp_path_factory.mktemp("roles") / "roles.yml"
+    path = make_directory() / "roles.yml"
 
     def run(*arguments, password=FIRST, key=BYTES, uid=2101, status=0):
         logins = {"max": OTHER, **({"mia": password} if uid else {})}
         mill = MILL.format(uid=uid, key=base64.b64encode(key).decode()) if uid else ""
         path.write_text(INVENTORY.format(logins=json.dumps(logins)) + mill)
-        done = CLUSTER.play(*(arguments or ["site.yml"]), f"--extra-vars=@{path}")
+        done = CLUSTER.play(*(arguments or ["aurora.cluster.site"]), f"--extra-vars=@{path}")
         assert bool(done.status) == bool(status), done.said[-4000:]
         assert [secret for secret in ("grain-", "oats,", SECOND, OTHER) if secret in done.said] == []
         return done
 
     yield run
     CLUSTER.machine(ONE).run(f"aurora job killall --no-batching {KEY}")
-    assert CLUSTER.play("site.yml").status == 0
+    assert CLUSTER.play("aurora.cluster.site").status == 0
     on_agents("userdel --force mill; userdel mint; rm -rf /srv/mill")
 
 
@@ -79,14 +79,14 @@ def observe_locally(running: dict, user: str) -> str:
 def test_the_plan_of_jobs_names_a_role_without_a_user(tmp_path):
     for role in ("nomad", "www-data"):
         (tmp_path / f"{role}.aurora").write_text(JOB.replace("ROLE", role))
-    run = CLUSTER.play("playbooks/jobs.yml", "--check", variables={"jobs_from": str(tmp_path)})
+    run = CLUSTER.play("aurora.cluster.jobs", "--check", variables={"jobs_from": str(tmp_path)})
     assert "the role nomad has no user on" in run.words, run.said
     assert "the role www-data" not in run.words
 
 
 def test_a_new_role_restarts_no_agent_and_is_apart(play):
     starts = list_starts()
-    words = play("site.yml", "--diff", "-vvv").words
+    words = play("aurora.cluster.site", "--diff", "-vvv").words
     for change in (
         "new user mill (2101)",
         "adopts the user www-data (33)",
@@ -135,12 +135,12 @@ def test_a_removed_login_does_not_stay_at_an_agent_unnoticed(play, tmp_path):
     running, silent = task(KEY), tmp_path / "silent.json"
     agent = running["slaveHost"]
     silent.write_text(json.dumps({"all": {"hosts": {agent: {"ansible_port": 2222}}}}))
-    run = play("site.yml", f"--inventory={silent}", uid=0, status=1)
+    run = play("aurora.cluster.site", f"--inventory={silent}", uid=0, status=1)
     # Preflight already refuses a silent machine that is also a member of an ensemble.
     refusal = f"host {agent}: does not answer" if agent in MASTERS + SCHEDULERS else f"[{agent}]: UNREACHABLE"
     assert (refusal in run.words, run.changes) == (True, {}), run.said
 
-    run = play("site.yml", f"--limit=!{agent}", uid=0)
+    run = play("aurora.cluster.site", f"--limit=!{agent}", uid=0)
     assert f"logins have changed, but this run leaves out mesos_slave on {agent}" in run.words, run.said
     assert observe(running, f"mia:{SECOND}") == 200
 

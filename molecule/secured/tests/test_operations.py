@@ -4,16 +4,16 @@
 from __future__ import annotations
 
 import pytest
-from conftest import CLUSTER, HERE, Secured, agents, await_agents, task
+from conftest import CLUSTER, Secured, agents, await_agents, task
 from scenario import Scenario
 
 pytestmark = pytest.mark.operation
 
-ONE = Secured("mol-secured", HERE / "inventory.yml", HERE / "inventory_one.yml")
+ONE = Secured("smaller.yml")
 
 
 def play(name: str, inventory: Scenario = CLUSTER, **variables) -> None:
-    run = inventory.play(f"playbooks/{name}.yml", variables=variables, timeout=900)
+    run = inventory.play(f"aurora.cluster.{name}", variables=variables, timeout=900)
     assert run.status == 0, run.said
 
 

@@ -20,7 +20,7 @@ import json
 from kazoo.client import KazooClient
 from kazoo.exceptions import NoAuthError, NoNodeError
 from kazoo.security import OPEN_ACL_UNSAFE
-zk = KazooClient(hosts="One.Example.org:2181")
+zk = KazooClient(hosts="node1:2181")
 zk.start()
 
 def may(call, *arguments):
@@ -89,7 +89,7 @@ def test_a_strange_agent_is_not_registered():
     asked = (
         "timeout 12 env MESOS_SYSTEMD_ENABLE_SUPPORT=false LIBPROCESS_SSL_ENABLED=true LIBPROCESS_SSL_CERT_FILE=/etc/aurora-cluster/mesos-master.pem"
         f" LIBPROCESS_IP={CLUSTER.addresses[ONE]}"
-        " LIBPROCESS_SSL_KEY_FILE=/etc/aurora-cluster/mesos-master.pem mesos-agent --master=zk://One.Example.org:2181/mesos --port=5099 --launcher=posix"
+        " LIBPROCESS_SSL_KEY_FILE=/etc/aurora-cluster/mesos-master.pem mesos-agent --master=zk://node1:2181/mesos --port=5099 --launcher=posix"
         " --isolation=posix/cpu,posix/mem --work_dir=/tmp/stranger --runtime_dir=/tmp/stranger/run --hostname=stranger"
     )
     said = CLUSTER.machine(ONE).run(asked)

@@ -13,13 +13,14 @@ import time
 from pathlib import Path
 
 import pytest
-from conftest import AGENTS, CLUSTER, ONE, SCHEDULERS, ask, task
+from conftest import AGENTS, CLUSTER, ONE, SCHEDULERS, ask, make_directory, task
 from scenario import ROOT
 from test_traffic import capture, written
 
 KEY = "example/shop/prod/web"
-[JOB] = re.findall(r"```python\n(.*?)```", (ROOT / "docs/teams.md").read_text(), re.DOTALL)
-# As in inventory.yml.
+EXAMPLES = re.findall(r"```python\n(.*?)```", (ROOT / "docs/teams.md").read_text(), re.DOTALL)
+[JOB] = [example for example in EXAMPLES if "Service(" in example]
+# As in inventory_additions.yml.
 PASSWORDS, SECRET = {"ann": 'ann "of" #shop', "bob": "bob-of-the-bank"}, "shop-database-4711"
 KNOCK = """
 import socket, sys
@@ -74,7 +75,7 @@ class Laptop:
 
 def write_settings(directory: Path, login: str, **variables):
     variables |= {"client_settings_login": login, "client_settings_directory": str(directory)}
-    return CLUSTER.play("playbooks/client_settings.yml", variables=variables)
+    return CLUSTER.play("aurora.cluster.client_settings", variables=variables)
 
 
 def install_clients(directory: Path) -> None:
@@ -90,14 +91,14 @@ def install_clients(directory: Path) -> None:
 
 @pytest.fixture(scope="module")
 def laptop(tmp_path_factory):
-    directory = tmp_path_factory.mktemp("laptop")
+    directory, settings = tmp_path_factory.mktemp("laptop"), make_directory()
     install_clients(directory)
-    done = write_settings(directory / "settings", "ann")
+    done = write_settings(settings, "ann")
     assert done.status == 0, done.said
     for login, password in PASSWORDS.items():
         own = directory / login / ".aurora/clusters.d"
         own.mkdir(parents=True)
-        subprocess.run(["install", "-m", "600", *(directory / "settings/ann").iterdir(), own], check=True)
+        subprocess.run(["install", "-m", "600", *(settings / "ann").iterdir(), own], check=True)
         if login != "ann":  # which saves a run of the playbook
             [entry] = json.loads((own / "example.json").read_text())
             (own / "example.json").write_text(json.dumps([{**entry, "login": login, "password": password}]))
@@ -117,14 +118,6 @@ def laptop(tmp_path_factory):
     CLUSTER.machine(ONE).run(f"aurora update abort {KEY}; aurora job killall --no-batching {KEY}")
 
 
-@pytest.fixture(scope="module")
-def has_quotas() -> bool:
-    """Set the role's quota. The embedded scheduler has none."""
-    done = CLUSTER.machine(ONE).run("aurora-admin set_quota example shop 1 1GB 1GB")
-    assert done.rc == 0 or "embedded" in done.stderr, done.stderr
-    return done.rc == 0
-
-
 def test_a_member_reaches_only_the_ports_of_the_clients(laptop):
     wanted = {(SCHEDULERS[0], port): port == 8443 for port in (22, 2181, 8081, 8443)}
     wanted |= {(AGENTS[0], port): port == 1338 for port in (1338, 5051)}
@@ -132,10 +125,10 @@ def test_a_member_reaches_only_the_ports_of_the_clients(laptop):
     assert {place: not knock.communicate()[0] and knock.returncode == 0 for place, knock in knocks.items()} == wanted
 
 
-def test_a_member_deploys_a_job_opens_it_and_follows_its_output(laptop, has_quotas):
+def test_a_member_deploys_a_job_opens_it_and_follows_its_output(laptop):
+    CLUSTER.machine(ONE).check_output("aurora-admin set_quota example shop 1 1GB 1GB")
     with capture() as frames:
-        if has_quotas:
-            assert "quota" in laptop.deploy(JOB.replace("cpu=0.1", "cpu=1.5"), fails=True)
+        assert "quota" in laptop.deploy(JOB.replace("cpu=0.1", "cpu=1.5"), fails=True)
         laptop.deploy(JOB.replace("watch_secs=10", "watch_secs=1"))
         assert laptop.open_page().endswith(f"The password has {len(SECRET)} characters\n")
         with laptop.start("timeout", 120, "aurora", "task", "logs", "--follow", "--stderr", KEY) as following:
@@ -178,7 +171,6 @@ def test_settings_are_written_only_for_a_login_that_works(tmp_path):
 
 
 @pytest.mark.operation
-@pytest.mark.skipif(len(SCHEDULERS) < 3, reason="needs three schedulers")
 def test_the_client_finds_the_new_leader_while_the_old_one_is_silent(laptop):
     [leader] = [name for name in SCHEDULERS if ask(name, 8443, "/leaderhealth")[0] == 200]
     machine = CLUSTER.machine(leader)

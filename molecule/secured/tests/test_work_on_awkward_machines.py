@@ -26,7 +26,7 @@ touch /run/reboot-required
 
 
 def play(name: str, **variables) -> None:
-    run = CLUSTER.play(f"playbooks/{name}.yml", variables=variables, timeout=900)
+    run = CLUSTER.play(f"aurora.cluster.{name}", variables=variables, timeout=900)
     assert run.status == 0, run.said
 
 
@@ -65,7 +65,7 @@ def test_jobs_are_deployed(tmp_path):
 def test_a_failed_job_shows_its_standard_error(tmp_path):
     failing = JOBS.replace("exec sleep 600", "echo $((6 * 7)) reasons >&2; exit 3").replace("Service(", "Job(")
     (tmp_path / "failing.aurora").write_text(failing.replace("'deployed'", "'failing'"))
-    run = CLUSTER.play("playbooks/jobs.yml", variables={"jobs_from": str(tmp_path)})
+    run = CLUSTER.play("aurora.cluster.jobs", variables={"jobs_from": str(tmp_path)})
     assert (run.status, "Standard error of a: 42 reasons" in run.words) == (2, True), run.said
 
 
