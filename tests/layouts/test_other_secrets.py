@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A controller with other secrets, or with none, changes nothing. `make test` runs one case of each way to the check."""
+"""A controller with other secrets, or with none, changes nothing. `make layouts` runs one case of each way to the check."""
 
 from __future__ import annotations
 

@@ -14,7 +14,7 @@ from layouts.inventories import Layout
 from layouts.pairs import spread, table
 from layouts.runs import RUNS
 
-# `make test` runs these two. Between them is something of each choice that people make.
+# `make layouts` runs these two. Between them is something of each choice that people make.
 LAYOUTS = [
     Layout(python="named", localhost="localhost listed", facts="fact cache"),
     Layout(
@@ -46,7 +46,7 @@ def first_of(name: str) -> str:
 
 
 def layout_of(name: str) -> Layout:
-    """Return the layout on which `make test` runs a playbook.
+    """Return the layout on which `make layouts` runs a playbook.
 
     `secure` needs the first layout, where each component has its own machine. That layout is slower, so it gets only a third of the other playbooks.
     """
