@@ -266,7 +266,7 @@ def test_a_failed_job_has_the_message_of_its_task(many, world):  # noqa: F811
     many.texts = {"a.aurora": service("web", command="be ill now")}
     status, said = many.apply()[f"service {WEB}"]
     assert (status, said.partition(":")[0]) == ("failed", "ROLLED_BACK")
-    assert said.endswith(": Failed health check! It is ill"), said
+    assert said.count(": Failed health check! It is ill") == 1, said
     many.texts = {"a.aurora": service("new", command="be ill now")}
     status, said = many.apply(timeout=0.001)["service www-data/prod/new"]
     assert (status, said.endswith(": Failed health check! It is ill")) == ("failed", True), said

@@ -158,6 +158,7 @@ def test_running_task_of_upstreams_executor_is_lost_when_nobody_cares_for_it(tmp
     assert found["state"] == "LOST"
 
 
+@pytest.mark.system  # the task runs as another user
 def test_task_whose_executor_was_killed_is_lost(open_path):
     run = open_path / "slaves/s/frameworks/f/executors/thermos-t/runs/r"
     run.mkdir(parents=True)
