@@ -15,8 +15,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._ownership import r
 
 # roles/_common/templates/environment.j2 writes the mark into these files.
 SETTINGS = {
-    name: f"/etc/default/{COMPONENTS[name].units[0].rpartition('.')[0]}-cluster"
-    for name in (*ENSEMBLES, "mesos_slave")
+    name: f"/etc/default/{COMPONENTS[name].units[0].rpartition('.')[0]}-cluster" for name in (*ENSEMBLES, "mesos_slave")
 }
 BALANCER_CERTIFICATES = "/etc/aurora-cluster/cluster-balancer-*.pem"
 
