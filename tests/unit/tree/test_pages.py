@@ -79,6 +79,19 @@ def test_each_page_is_listed():
     assert pages == set()
 
 
+def test_the_readme_has_at_most_1000_words_outside_its_code():
+    without_addresses = re.sub(r"\]\([^)]*\)", "]", text(ROOT / "README.md"))
+    words = [word for word in without_addresses.split() if re.search(r"\w", word)]
+    assert len(words) <= 1000, "move a subject to a page in docs/"
+
+
+def test_the_readme_says_what_the_collection_holds():
+    linked = re.findall(r"^\| \[`(\w+)/?`\]\(", text(ROOT / "README.md"), re.MULTILINE)
+    roles = {"zookeeper", "mesos_master", "mesos_slave", "aurora_scheduler", "devtools"}
+    inventories = {path.stem for path in ROOT.glob("plugins/inventory/[a-z]*.py")}
+    assert set(linked) >= roles | inventories | {"hosts_file", "molecule"}
+
+
 def test_pages_know_whether_there_is_a_public_repository():
     placeholder = "\nrepository: https://example.org/" in (ROOT / "galaxy.yml").read_text(encoding="utf-8")
     saying = [str(page.relative_to(ROOT)) for page in PAGES if "no public " in page.read_text(encoding="utf-8")]
