@@ -20,7 +20,7 @@ SESSION = "ZooKeeper session timeout, 10 to 15 s"
 # Name: what fails, what bounds the time until the cluster is healthy again, and the component that fails.
 DRILLS = {
     "zookeeper-leader": ("The ZooKeeper leader is killed", RESTART, "zookeeper"),
-    "master-leader": ("The leading Mesos master is killed", SESSION, "mesos_master"),
+    "master-leader": ("The leading Mesos master is killed", RESTART, "mesos_master"),
     "scheduler-leader": ("The leading Aurora scheduler is killed", SESSION, "aurora_scheduler"),
     "scheduler": ("A standby Aurora scheduler is killed", RESTART, "aurora_scheduler"),
     "agent": ("An agent is killed", RESTART, "mesos_slave"),

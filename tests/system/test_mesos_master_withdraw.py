@@ -1,0 +1,135 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The program that takes an ended master out of the election, with a real ZooKeeper. molecule/ha tests it with real masters and systemd."""
+
+from __future__ import annotations
+
+import json
+import socket
+import subprocess
+import uuid
+from pathlib import Path
+
+import pytest
+from balancer import Balancer, KazooClient, free_port, make_digest_acl
+
+ROOT = Path(__file__).parents[2]
+LOGIN = "mesos:p@ss:word"
+# Reserved for documentation. No packet goes there.
+ELSEWHERE = "192.0.2.7"
+
+
+@pytest.fixture(scope="module")
+def server(tmp_path_factory):
+    server = Balancer(tmp_path_factory.mktemp("zookeeper"))
+    try:
+        server.start_zookeeper()
+        server.zk.add_auth("digest", LOGIN)
+        yield server
+    finally:
+        server.close()
+
+
+class Election:
+    def __init__(self, server, directory):
+        self.zk: KazooClient = server.zk
+        self.path, self.port, self.record = f"/{uuid.uuid4().hex}/mesos", free_port(), directory / "settings.json"
+        self.servers = f"127.0.0.1:{server.zk_port}"
+        self.flags = {"MESOS_ZK": f"zk://{self.servers}{self.path}", "MESOS_PORT": self.port, "MESOS_HOSTNAME": "one"}
+        self.zk.ensure_path(self.path)
+
+    def join(self, content=None, **address):
+        address = {"hostname": "one", "ip": "127.0.0.1", "port": self.port} | address
+        data = json.dumps({"address": address}).encode() if content is None else content
+        return self.zk.create(f"{self.path}/json.info_", data, ephemeral=True, sequence=True)
+
+    def close(self):
+        self.zk.set_acls(self.path, [make_digest_acl(*LOGIN.split(":", 1), all=True)])
+
+    def run(self, event="ended", **flags):
+        environment = {name: str(value) for name, value in (self.flags | flags).items()}
+        # Only znodes.py of that directory may be visible, as on a machine.
+        (beside := self.record.parent / event).mkdir(exist_ok=True)
+        for source in ("roles/mesos_master/files/withdraw.py", "plugins/module_utils/_look/znodes.py"):
+            (beside / Path(source).name).write_bytes((ROOT / source).read_bytes())
+        command = ["/usr/bin/python3", "-BES", beside / "withdraw.py", event, self.record]
+        done = subprocess.run(command, env=environment, capture_output=True, text=True, check=True, timeout=120)
+        assert "p@ss" not in done.stdout
+        assert not done.stderr
+        return done.stdout
+
+
+@pytest.fixture
+def election(server, tmp_path):
+    return Election(server, tmp_path)
+
+
+def test_only_the_own_znode_goes(election):
+    others = [
+        election.join(hostname="two"),
+        election.join(port=free_port()),
+        election.join(ip=ELSEWHERE),
+        election.join(b"not JSON"),
+        election.join(b"[]"),
+        election.zk.create(f"{election.path}/log_replicas"),
+    ]
+    own = election.join()
+    assert own in election.run()
+    assert not election.zk.exists(own)
+    assert all(map(election.zk.exists, others))
+
+
+@pytest.mark.parametrize("flags", [{}, {"MESOS_ADVERTISE_IP": "127.0.0.1"}])
+def test_the_znode_stays_while_a_process_listens(election, flags):
+    own = election.join()
+    with socket.create_server(("127.0.0.1", election.port)):
+        assert election.run(**flags) == ""
+    assert election.zk.exists(own)
+
+
+def test_a_master_on_another_address_of_the_machine_keeps_its_znode(election):
+    own, other = election.join(), election.join(ip="127.0.0.2")
+    with socket.create_server(("127.0.0.2", election.port)):
+        election.run()
+    assert (bool(election.zk.exists(own)), bool(election.zk.exists(other))) == (False, True)
+
+
+@pytest.mark.parametrize("prefix", ["MESOS", "LIBPROCESS"])
+def test_an_advertised_address_counts(election, prefix):
+    own, other = election.join(ip=ELSEWHERE, port=15050), election.join(port=15050)
+    election.run(**{f"{prefix}_ADVERTISE_IP": ELSEWHERE, f"{prefix}_ADVERTISE_PORT": 15050})
+    assert (bool(election.zk.exists(own)), bool(election.zk.exists(other))) == (False, True)
+
+
+def test_the_settings_of_the_start_count(election, tmp_path):
+    own = election.join()
+    election.close()
+    (url := tmp_path / "zk").write_text(f"zk://{LOGIN}@{election.servers}{election.path}/\n")
+    election.run("started", MESOS_ZK=f"file://{url}")
+    assert election.record.stat().st_mode & 0o077 == 0
+    url.write_text(f"zk://mesos:new@{election.servers}{election.path}")
+    election.run(MESOS_ZK=f"file://{url}", MESOS_PORT=free_port(), MESOS_HOSTNAME="renamed")
+    assert not election.zk.exists(own)
+
+
+def test_a_refused_login_is_reported(election):
+    own = election.join()
+    election.close()
+    assert "not authorized" in election.run(MESOS_ZK=f"zk://mesos:p@ss@{election.servers}{election.path}")
+    assert election.zk.exists(own)
+
+
+def test_a_server_that_is_down_is_skipped(election):
+    own = election.join()
+    election.run(MESOS_ZK=f"zk://127.0.0.1:{free_port()},{election.servers}{election.path}")
+    assert not election.zk.exists(own)
+
+
+def test_it_gives_up_on_a_silent_zookeeper(election):
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        said = election.run(MESOS_ZK=f"zk://{LOGIN}@127.0.0.1:{silent.getsockname()[1]}/mesos")
+    assert "until its ZooKeeper session expires" in said
+
+
+def test_nothing_is_said_without_an_election(election):
+    assert election.run(MESOS_ZK=f"zk://{election.servers}/nothing") == ""
+    assert election.run(MESOS_ZK="") == ""
