@@ -59,6 +59,8 @@ aurora_cluster:
           instances_local_number: 6
           instances_local_memory: 1024M
     devtools:
+      vars:
+        devtools_package_dependencies: [less, nano]
       hosts:
         devtools1:
           instances_local_number: 7

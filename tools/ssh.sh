@@ -14,4 +14,5 @@ if [[ -z "${1:-}" || ("$1" =~ ^[a-z0-9][a-z0-9-]*$ && " $names" != *" $1 "*) ]];
   echo "usage: make ssh HOST=name, where name is one of: $names" >&2
   exit 2
 fi
-exec ssh -F "$config" "$@"
+# `aurora task run` logs in to the agents from there. The session gets an ssh-agent of its own, so the user's other keys stay here.
+exec ssh-agent ssh -F "$config" -o AddKeysToAgent=yes -o ForwardAgent=yes "$@"
