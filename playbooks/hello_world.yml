@@ -78,6 +78,14 @@
               run `aurora job status {{ __job }}` on {{ inventory_hostname }} for the task's events. Then run this playbook again.
               On slow machines, raise hello_world_timeout.
 
+    - name: Copy the examples to root's home directory
+      ansible.builtin.copy:
+        src: "{{ playbook_dir }}/../examples"
+        dest: ~/
+        mode: "0644"
+        directory_mode: "0755"
+        force: false # the user edits them
+
     - name: Start hello_web and send requests through the balancer
       when: __route | length > 0
       vars:

@@ -170,7 +170,7 @@ def test_archive_holds_what_a_user_needs(archive):
     wanted = {"README.md", "LICENSE", "CHANGELOG.rst", "changelogs/changelog.yaml", "meta/runtime.yml"}
     for path in repository_files():
         name = path.relative_to(ROOT).as_posix()
-        if name.startswith(("roles/", "plugins/", "playbooks/", "inventory/")):
+        if name.startswith(("roles/", "plugins/", "playbooks/", "inventory/", "examples/")):
             wanted.add(name)
     assert wanted - archive == set()
 

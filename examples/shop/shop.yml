@@ -1,0 +1,15 @@
+---
+# What the shop needs from the cluster. Copy this file to group_vars/all beside the inventory.
+mesos_slave_package_dependencies: [gunicorn, python3-flask, python3-redis, redis-server]
+
+aurora_cluster_job_roles:
+  shop:
+    uid: 2001
+    secrets:
+      redis_host: "{{ groups['cluster_balancer'] | first }}"
+      redis_password: "{{ lookup('ansible.builtin.password', inventory_dir ~ '/.secrets/shop-redis', chars=['ascii_letters']) }}"
+
+cluster_balancer_routes:
+  shop.example.org: shop/prod/web
+  redis: {job: shop/prod/redis, protocol: tcp, listen: 6379}
+  "*": www-data/prod/hello_web
