@@ -6,6 +6,8 @@ from __future__ import annotations
 import fnmatch
 import json
 import os
+import runpy
+import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -79,6 +81,18 @@ def test_each_kind_of_loss_is_seen(now):
             assert missing(now, less) == [(texts[0], f"{kind}: {texts[0]} is no longer there")]
     more = {**now, "required": [*now["required"], "hosts_file backup"]}
     assert missing(now, more) == [("hosts_file backup", "hosts_file did without backup, which is required now")]
+
+
+def test_a_new_record_promises_nothing_new_of_internal_modules(now, tmp_path):
+    shutil.copytree(ROOT / "tests/released", tmp_path / "tests/released")
+    tool = runpy.run_path(shutil.copy(ROOT / "tools/record_release.py", tmp_path / "tests"))  # it writes beside itself
+    added = ["component_files novelty", "hosts_file novelty"]
+    offered = {**now, "module options": [*now["module options"], *added]}
+    tool["record"]("1.99.0", tool["omit_internal"](ROOT, offered))
+    records = [json.loads(file.read_text("utf-8")) for file in tmp_path.glob("tests/released/*.json")]
+    promised = {text for then in records for kind in ("module options", "returned keys") for text in then[kind]}
+    assert promised & {*added} == {"hosts_file novelty"}
+    assert promised >= {"component_files masked is list", "component_files.written"}, "1.0.0 promised them"
 
 
 INVENTORIES = sorted(
