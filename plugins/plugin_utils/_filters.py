@@ -165,6 +165,7 @@ class FilterModule(Filters):
             "mesos_credentials": _settings.mesos_credentials,
             "mesos_environment": _settings.mesos_environment,
             "mesos_pairs": _settings.mesos_pairs,
+            "_omit_empty": _settings.omit_empty,
             "secret_files": _settings.secret_files,
             "cluster_units": _summary.cluster_units,
             "_components": _summary.components,

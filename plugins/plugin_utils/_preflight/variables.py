@@ -23,6 +23,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.passed_o
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.proxies import check_proxies
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.resources import check_resources
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.typed_flags import find_conflict
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.units import check_unit_options
 
 # Mesos' own name for what the role, as Aurora's documents, calls a slave.
@@ -167,7 +168,7 @@ def check_values(hosts, groups, known, problems):
 
 
 def check_flags(hosts, groups, known, problems):
-    """The flags in <daemon>_options: known to the daemon, well formed, and not those that have a variable of their own."""
+    """The flags in <daemon>_options: known to the daemon, well formed, and in no conflict with a variable of their own."""
     for daemon in known.typed:
         name = f"{daemon}_options"
         role = known.role_of(name)
@@ -232,8 +233,8 @@ def check_isolators(hosts, groups, problems):
 
 
 def flag_problems(known, daemon, flag, distribution=_mesos.DISTRIBUTIONS[_mesos.DEFAULT], variables=None):
-    if flag in known.typed[daemon]:
-        yield f"{flag!r} has a dedicated variable: set {known.typed[daemon][flag]} instead"
+    if flag in known.typed[daemon] and (conflict := find_conflict(flag, known.typed[daemon][flag], variables or {})):
+        yield conflict
         return
     flags = known.flags.get(daemon)
     if daemon in ("mesos_master", "mesos_slave"):

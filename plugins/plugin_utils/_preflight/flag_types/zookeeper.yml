@@ -12,6 +12,7 @@ zookeeper:
     [
       admin.idleTimeout, admin.serverPort, autopurge.purgeInterval, autopurge.snapRetainCount, clientPortListenBacklog, commitLogCount,
       connectToLearnerMasterLimit, fsync.warningthresholdms, globalOutstandingLimit, maxClientCnxns, maxCnxns, maxSessionTimeout, minSessionTimeout,
+      initLimit, syncLimit, tickTime,
       observerMasterPort, preAllocSize, quorum.cnxn.threads.size, secureClientPort, snapCount, snapSizeLimitInKb, txnLogSizeLimitInKb,
     ]
   yes_or_no: [forceSync, leaderServes, skipACL]

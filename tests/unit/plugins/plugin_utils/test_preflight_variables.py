@@ -204,7 +204,6 @@ def test_an_encrypted_value_without_a_password(problems_of):
         ("registry-fetch-timeout", "1mins", "use 'registry_fetch_timeout'"),
         ("no-authenticate", "", "use 'authenticate: false'"),
         ("port", 5055, "'port' has a dedicated variable: set mesos_master_port instead"),
-        ("native_log_size", 5, "'native_log_size' has a dedicated variable: set mesos_master_log_size instead"),
         ("quorum", None, "the value of 'quorum' must be one line of text, a number or a boolean, not None"),
         (
             "cluster",
@@ -303,6 +302,23 @@ def test_a_refused_value_is_not_shown_as_it_may_be_a_secret(problems_of, value):
 def test_a_flag_with_a_variable_of_its_own_is_none_of_another_version(problems_of):
     (line,) = problems_of(mesos_master_options={"port": 1}, mesos_master_extra_flags=["port"])
     assert "'port' has a dedicated variable" in line
+
+
+@pytest.mark.parametrize("unset", [{}, {"mesos_master_registry_store_timeout": ""}])
+def test_a_flag_is_taken_while_its_variable_is_unset(known, problems_of, unset):
+    known.flags["mesos_master"].add("registry_store_timeout")
+    assert problems_of(mesos_master_options={"native_log_size": 5, "registry_store_timeout": "1mins"}, **unset) == []
+    (line,) = problems_of(mesos_master_options={"registry_store_timeout": "soon"}, **unset)
+    assert "invalid value 'soon' for registry_store_timeout" in line
+
+
+@pytest.mark.parametrize("size", [0, 1, 5])
+def test_a_flag_and_its_variable_are_not_both_set(problems_of, size):
+    (line,) = problems_of(mesos_master_options={"native_log_size": 5}, mesos_master_log_size=size)
+    assert (
+        line
+        == "host a: mesos_master_options: 'native_log_size' and mesos_master_log_size are both set: remove one of them"
+    )
 
 
 def test_flags_that_are_taken(problems_of):
