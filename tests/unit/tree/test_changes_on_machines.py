@@ -35,6 +35,7 @@ ARCHIVE = "an archive's own directory; _archive.yml refuses a path of the user's
 # File -> the number of its tasks that overwrite or remove by themselves, and why that is safe.
 TASKS = {
     "playbooks/collect.yml": (1, TEMPORARY),
+    "playbooks/hello_world.yml": (1, "copies only the examples that are missing, and overwrites nothing"),
     "playbooks/import_jobs.yml": (2, TEMPORARY),
     "playbooks/replace_scheduler.yml": (3, NAMED),
     "playbooks/secure.yml": (2, NAMED),
