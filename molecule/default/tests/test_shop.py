@@ -183,7 +183,6 @@ def test_a_bad_release(change, reason):
 @pytest.mark.operation
 @pytest.mark.usefixtures("_clients", "_files_restored")
 def test_a_slow_release():
-    """gunicorn opens its port before it loads the application."""
     run(f"""echo 'import time; time.sleep(20); VERSION = "slow"' >>app.py\n{UPDATE}""")
     assert_both_serve("slow")
 
