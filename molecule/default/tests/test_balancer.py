@@ -129,7 +129,7 @@ def test_prometheus_sees_routes_and_jobs():
         assert wait_for('haproxy_backend_active_servers{route!=""} == 2', "route") == {"*"}
         dashboard = json.loads(tools.file("/etc/cluster-monitoring/grafana.json").content_string)
         queries = [target["expr"] for panel in dashboard["panels"] for target in panel["targets"]]
-        assert [wait_for(query, "route") for query in queries if "haproxy" in query] == [{"*"}] * 3
+        assert [wait_for(query, "route") for query in queries if "haproxy" in query] == [{"*"}] * 4
     finally:
         tools.check_output(f"aurora job killall {job}")
         play("playbooks/monitoring_absent.yml")

@@ -219,7 +219,7 @@ def test_a_drain_of_the_agent_without_redis(play):
     [with_redis] = list_running("example/shop/prod/redis").values()
     [agent] = [name for name in ("mesos-slave1", "mesos-slave2") if with_redis not in (name, CLUSTER.addresses[name])]
     try:
-        play("playbooks/drain.yml", machines=agent)
+        play("playbooks/drain.yml", machines=agent, mesos_slave_drain_overload="true")  # the other agent is full
         assert [*list_running().values()] == [with_redis]
     finally:
         play("playbooks/undrain.yml", machines=agent)
