@@ -6,6 +6,7 @@
   strategy: ansible.builtin.linear
   become: true
   ignore_unreachable: true
+  vars: {_run_only_looks: true}
   tasks:
     - name: Check whether the daemons are running
       ansible.builtin.command:
@@ -50,6 +51,7 @@
   gather_facts: false
   strategy: ansible.builtin.linear
   become: true
+  vars: {_run_only_looks: true}
   tasks:
     - name: Gather facts about the machine's components
       ansible.builtin.include_role:

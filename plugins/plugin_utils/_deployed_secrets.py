@@ -7,9 +7,11 @@ The ensembles are the witnesses, whatever --limit says. A new machine knows no s
 
 from __future__ import annotations
 
+import os
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from ansible import constants
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.module_utils._look.secret_marks import find_issuer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._balancer import AUTHORITY, CERTIFICATES
@@ -44,6 +46,10 @@ class Witnesses:
         answer = self.asked.get(host) or self.hostvars[host].get("_common_machine") or {}
         return answer.get("deployed_with") or {}
 
+    def list_holders(self) -> list[str]:
+        """Return the machines that are known to have secrets."""
+        return [host for host in self.groups.get("aurora_cluster", []) if self.get_answer(host).get("has_secrets")]
+
     def find_marks(self, components: Iterable[str]) -> list[tuple[str, secure.Mark]]:
         found = []
         for component in components:
@@ -58,6 +64,16 @@ class Witnesses:
             return marks
         all_asked = all(host in self.asked or self.get_answer(host) for host in self.list_members(ENSEMBLES))
         return self.find_marks(AGENTS) if all_asked else []
+
+
+def choose_directory(directory: str, only_looks: bool) -> str:
+    """The filter _choose_secrets: return the directory from which a play takes its secrets.
+
+    Describing a component generates missing secrets. A play that only looks, on a controller without any, puts them where Ansible deletes them.
+    """
+    if only_looks and not os.path.exists(os.path.expanduser(directory)):
+        return os.path.join(constants.DEFAULT_LOCAL_TMP, "secrets")
+    return directory
 
 
 def list_witnesses(hostvars: Any, groups: Groups, source: Mapping[str, Any]) -> list[str]:
@@ -114,11 +130,27 @@ def compare_secrets(hostvars: Any, groups: Groups, source: Mapping[str, Any], as
     known, store = Witnesses(hostvars, groups, asked), Secrets(source["directory"], source["given"])
     marks = [] if source["level"] == "none" else known.choose_marks()
     if not marks and (silent := [host for host in known.asked if not known.get_answer(host)]):
-        warn(
+        doubt = (
             f"Cannot check that this controller has the cluster's secrets, because {join_names(silent)} did not answer."
         )
+        if holders := known.list_holders():
+            return f"{doubt} The run could replace the secrets on {join_names(holders)}. Run the command again when a member of an ensemble answers."
+        warn(doubt)
     try:
         problem = _compare_marks(store, marks)
         return problem if problem or any(mark.authority for _host, mark in marks) else _compare_issuers(store, known)
     except (OSError, ValueError) as error:
         return f"Cannot read the secrets in {store.directory} (aurora_cluster_secrets_directory): {error}."
+
+
+def describe_other_secrets(hostvars: Any, groups: Groups, host: str) -> str:
+    """Return why a run with the variables of this host would be refused for its secrets, or ""."""
+    variables = hostvars[host]
+    beside_inventory = os.path.join(variables.get("inventory_dir") or ".", ".secrets")
+    source = {
+        "level": variables.get("aurora_cluster_security", "none"),
+        "directory": variables.get("aurora_cluster_secrets_directory") or beside_inventory,
+        "given": variables.get("aurora_cluster_secrets"),
+        "replacing": False,
+    }
+    return compare_secrets(hostvars, groups, source)

@@ -138,6 +138,7 @@ class FilterModule(Filters):
             "security_change": plan.security_change,
             "machine_directories": asked.machine_directories,
             "cluster_problems": cluster_problems.cluster_problems,
+            "_choose_secrets": _deployed_secrets.choose_directory,
             "_compare_secrets": _deployed_secrets.compare_secrets,
             "_secret_witnesses": _deployed_secrets.list_witnesses,
             "machine_problems": machine_problems.machine_problems,

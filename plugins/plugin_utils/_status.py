@@ -14,11 +14,13 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import LE
 from ansible_collections.aurora.cluster.plugins.module_utils._look.cluster_health import AMOUNTS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._backup import age
 from ansible_collections.aurora.cluster.plugins.plugin_utils._backup_timer import read_timer
+from ansible_collections.aurora.cluster.plugins.plugin_utils._deployed_secrets import describe_other_secrets
 from ansible_collections.aurora.cluster.plugins.plugin_utils._endpoints import cluster_name
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._looks import find_look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.difference import archive_version
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.firewalls import OPEN
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import cluster_plan
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import REFUSED, SAME
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import (
@@ -286,9 +288,11 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
         if state not in ("running", "unreachable")
         and (cluster_units(host, groups, hostvars) != ["ssh"] or state != before[3])
     ]
+    stopped += [f"{row['host']}: firewall: {OPEN}" for row in plan["firewalls"] if row["reason"] == OPEN]
+    other_secrets = describe_other_secrets(hostvars, groups, hosts[0]) if hosts else ""
     no_exporter = plan["node_exporters"]["missing"]
     unsecured, secure_it = half_secured(groups, hostvars)
-    to_do = [row for row in plan["rows"] if row["state"] != SAME and not unsecured]
+    to_do = [row for row in plan["rows"] if row["state"] != SAME and not unsecured and not other_secrets]
     healthy = [hostvars[host][ROUTES]["healthy"] for host in hosts if "healthy" in hostvars[host].get(ROUTES, {})]
     routes = describe_routes(hostvars, groups, healthy[0] if healthy else {})
     tables = [
@@ -336,6 +340,8 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
         )
     elif unsecured:
         facts.append(("Plan", "aurora.cluster.site would refuse to run until the security level matches the inventory"))
+    elif other_secrets:
+        facts.append(("Plan", f"aurora.cluster.site would refuse to run. {other_secrets}"))
     pages = interfaces(groups, hostvars)
     disks = [problem for host in hosts for problem in list_disk_problems(hostvars, groups, host)]
     problems = [
@@ -348,6 +354,7 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
     # With problems, preflight may refuse for a reason that the plan does not know, such as a taken port.
     if (
         not problems
+        and not other_secrets
         and not plan["hosts_files"]
         and not plan["firewalls"]
         and not no_exporter
@@ -372,7 +379,7 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
         "problems": problems,
         "tables": tables,
         "facts": facts,
-        "plan": plan["table"] + plan["refusals"],
+        "plan": [other_secrets] if other_secrets and not unsecured else plan["table"] + plan["refusals"],
         "interfaces": [page.rsplit(None, 1) for page in pages],
         "text": [*said, "", *text, *aligned(facts), "", *pages],
     }

@@ -57,6 +57,12 @@ def test_a_controller_without_secrets_generates_none(deployed):
     assert not (deployed.home / "second").exists()
 
 
+def test_the_status_names_the_missing_secrets_and_generates_none(deployed):
+    done = deployed.play("status", Run(), *use_second_directory(deployed))
+    assert "would refuse to run. This controller does not have the secrets" in " ".join(done.stdout.split())
+    assert ("different cluster" in done.stdout, (deployed.home / "second").exists()) == (False, False)
+
+
 def test_limit_and_tags_do_not_hide_the_ensembles(deployed):
     options = ("--limit", "two", "--tags", "devtools", "--skip-tags", "preflight")
     check_refusal(deployed.play("site", Run(), *options, *use_second_directory(deployed, generated=True)))

@@ -6,11 +6,13 @@ from __future__ import annotations
 
 import contextlib
 import glob
+import os
 import re
 import ssl
 from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES
+from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import CREDENTIALS
 from ansible_collections.aurora.cluster.plugins.module_utils._ownership import read_text
 
 # roles/_common/templates/environment.j2 writes the mark into these files.
@@ -30,10 +32,14 @@ def find_issuer(text: str) -> str:
 
 
 def read_marks() -> dict[str, Any]:
-    """Return `marks`, component -> its mark, and `issuers`, a balancer's certificate -> the generated authority that signed it."""
+    """Return `has_secrets`, `marks`, component -> its mark, and `issuers`, a balancer's certificate -> the generated authority that signed it."""
     marks = {}
     for component, path in SETTINGS.items():
         if mark := re.search(r"^# Security: (.*?)\s*$", read_text(path), re.MULTILINE):
             marks[component] = mark[1]
     issuers = {path: find_issuer(read_text(path)) for path in sorted(glob.glob(BALANCER_CERTIFICATES))}
-    return {"marks": marks, "issuers": {path: name for path, name in issuers.items() if name}}
+    return {
+        "has_secrets": os.path.exists(CREDENTIALS),
+        "marks": marks,
+        "issuers": {path: name for path, name in issuers.items() if name},
+    }

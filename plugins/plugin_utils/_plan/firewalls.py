@@ -10,6 +10,8 @@ from typing import Any
 from ansible_collections.aurora.cluster.plugins.module_utils._look.firewall import describe_file
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import MACHINE, raw
 
+OPEN = "the rules are not loaded, so every port is open"
+
 
 def compare_firewall(seen: Mapping[str, Any], files: Mapping[str, Mapping[str, str]]) -> dict[str, str] | None:
     """Return state and reason for the plan, or None if the role would change nothing. files: what the role writes, as root."""
@@ -18,7 +20,7 @@ def compare_firewall(seen: Mapping[str, Any], files: Mapping[str, Mapping[str, s
     if not seen["files"]:
         state, reason = "install", "firewall_enabled is set, but the firewall is not installed"
     elif not seen["loaded"]:
-        state, reason = "start", "the rules are not loaded, so every port is open"
+        state, reason = "start", OPEN
     elif differing:
         state, reason = "repair", f"differs from the inventory: {', '.join(differing)}"
     elif not seen["active"]:

@@ -67,6 +67,16 @@ def test_without_any_answer_the_run_warns(store, monkeypatch):
     assert warnings == ["Cannot check that this controller has the cluster's secrets, because zk1 did not answer."]
 
 
+def test_without_any_answer_a_machine_that_has_secrets_is_left_alone(store, tmp_path, monkeypatch):
+    monkeypatch.setattr(secret_marks, "CREDENTIALS", str(credentials := tmp_path / "credentials.json"))
+    monkeypatch.setattr(secret_marks, "SETTINGS", {})
+    credentials.write_text("{}")
+    hostvars = {"zk1": {}, "tools": {"_common_machine": {"deployed_with": secret_marks.read_marks()}}}
+    groups = {"zookeeper": ["zk1"], "aurora_cluster": ["zk1", "tools"]}
+    said = compare_secrets(hostvars, groups, describe(store), [{"__witness": "zk1"}])
+    assert "zk1 did not answer. The run could replace the secrets on tools." in said
+
+
 def test_each_difference_is_named_and_only_rotate_passes(store):
     def compare(mark, **more):
         return compare_secrets({"zk1": answer(zookeeper=mark), "zk2": {}}, GROUPS, describe(store, **more))

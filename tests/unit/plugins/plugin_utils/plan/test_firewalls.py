@@ -65,3 +65,14 @@ def test_plan_and_status_show_a_change_and_nothing_else(change):
         rows = [" ".join(line.split()) for line in lines if line.startswith("firewall")]
         assert rows == (["firewall a start the unit is not running"] if change else [])
     assert ("Plan" in dict(status["facts"])) == (change is None)
+
+
+@pytest.mark.parametrize(("seen", "healthy"), [({"loaded": False}, False), ({"enabled": False}, True)])
+def test_a_cluster_whose_ports_are_open_is_unhealthy(seen, healthy):
+    machine = {
+        "_common_machine": {"firewall": compare_firewall({**RUNNING, **seen}, WANTED)},
+        "__aurora_cluster_daemons": {"stdout_lines": ["active"]},
+        "__aurora_cluster_state": {"problems": [], "members": {}, "agents": [], "tasks": []},
+    }
+    problems = cluster_status({"aurora_cluster": ["a"]}, {"a": machine}, [])["problems"]
+    assert problems == ([] if healthy else ["a: firewall: the rules are not loaded, so every port is open"])
