@@ -7,7 +7,9 @@ All paths here are real paths, so neither a link nor `..` changes the answer.
 
 from __future__ import annotations
 
+import contextlib
 import functools
+import json
 import os
 import re
 from collections.abc import Iterable, Mapping
@@ -16,9 +18,12 @@ from typing import Any
 from ansible import constants, context
 from ansible_collections.aurora.cluster.plugins.module_utils import _git
 from ansible_collections.aurora.cluster.plugins.plugin_utils._endpoints import cluster_name
+from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import PASSWORDS
 
-# The default directories of secrets and members' settings, also those of other clusters. A CI keeps its token in git's settings.
-PRIVATE_NAMES = r"\.secrets|client-settings|\.git/config"
+# The default directories of secrets and members' settings, also those of other clusters. A CI keeps its token in git's settings, also in a submodule's.
+PRIVATE_NAMES = r"\.secrets|client-settings|\.git/(.+/)?config(\.worktree)?|\.git-credentials"
+BACKUP = re.compile(r".+-\d{8}T\d{6}Z.*")
+MOST_SETTINGS_BYTES = 1 << 16
 
 
 def make_real(path: str) -> str:
@@ -27,6 +32,29 @@ def make_real(path: str) -> str:
 
 def is_below(path: str, places: Iterable[str]) -> bool:
     return any(path == place or path.startswith(f"{place.rstrip('/')}/") for place in places)
+
+
+def holds_secrets(directory: str) -> bool:
+    """Recognise the secrets directory or a backup of any cluster by its files, because the user chooses the place."""
+    if BACKUP.fullmatch(os.path.basename(directory)) and os.path.isfile(f"{directory}/manifest.json"):
+        return True
+    if os.path.isfile(f"{directory}/ca.key") and os.path.isfile(f"{directory}/.gitignore"):
+        with contextlib.suppress(OSError), open(f"{directory}/.gitignore", "rb") as stream:
+            if stream.read(3) == b"*\n":
+                return True
+    return sum(os.path.isfile(f"{directory}/{name}") for name in PASSWORDS) > len(PASSWORDS) // 2
+
+
+def holds_login(path: str) -> bool:
+    """Recognise a member's settings by their content, because the user chooses the place."""
+    with contextlib.suppress(OSError, ValueError, RecursionError):
+        if path.endswith(".json") and os.path.isfile(path) and os.path.getsize(path) <= MOST_SETTINGS_BYTES:
+            with open(path, "rb") as stream:
+                entries = json.load(stream)
+            for entry in entries if isinstance(entries, list) else []:
+                if isinstance(entry, dict) and {"slave_root", "login", "password"} <= entry.keys():
+                    return True
+    return False
 
 
 class Reach:
@@ -41,6 +69,7 @@ class Reach:
         self.secrets = [*map(make_real, secrets)]
         backups = rf"{re.escape(cluster)}-\d{{8}}T\d{{6}}Z[^/]*"  # and the archives of collect
         self.secret_names = re.compile(rf"/({PRIVATE_NAMES}|{backups})(/|$)")
+        self.among_secrets: dict[str, bool] = {}
         self.job_files: set[str] = set()  # elsewhere, but included or linked in a way that release 0.4 followed
 
     @functools.cached_property
@@ -60,7 +89,21 @@ class Reach:
         return found
 
     def is_secret(self, path: str) -> bool:
-        return is_below(path, self.secrets) or bool(self.secret_names.search(path))
+        if is_below(path, self.secrets) or self.secret_names.search(path):
+            return True
+        return holds_login(path) or self.is_among_secrets(path)
+
+    def is_among_secrets(self, path: str) -> bool:
+        """Return whether a path is a directory that holds secrets, or is below one."""
+        unknown = []
+        while path not in self.among_secrets and path != os.path.dirname(path):
+            unknown.append(path)
+            path = os.path.dirname(path)
+        secret = self.among_secrets.get(path, False)
+        for place in reversed(unknown):
+            secret = secret or (os.path.isdir(place) and holds_secrets(place))
+            self.among_secrets[place] = secret
+        return secret
 
     def allows(self, path: str) -> bool:
         """Return whether job files may read a file, or list a directory."""

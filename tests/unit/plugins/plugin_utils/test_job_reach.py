@@ -3,12 +3,14 @@
 
 from __future__ import annotations
 
+import json
 import subprocess
 import tarfile
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.plugin_utils import _job_files as job_files
 from ansible_collections.aurora.cluster.plugins.plugin_utils._job_reach import Reach
+from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import Secrets
 
 PRIVATE = ["private/note.txt", "private/settings.py", "repo/notes.txt", "repo/teams-old/a.txt"]
 SECRETS = [
@@ -74,6 +76,28 @@ def test_nothing_allows_the_secrets(home):
     asked = {f"{home}/{name}" for name in (*SECRETS, "repo/.git/config")}
     bundle.add_requested([*asked], [])
     assert (bundle.refused, list_copied(bundle, home) & {*SECRETS, "repo/.git/config"}) == (asked, set())
+
+
+def test_secrets_are_recognised_under_any_name(home):
+    Secrets(f"{home}/repo/staging").identity()
+    Secrets(f"{home}/repo/authority").authority()
+    settings = {"name": "other", "slave_root": "/var/lib/mesos"}
+    texts = {
+        "repo/members/ann/other.json": json.dumps([{**settings, "login": "ann", "password": "x"}]),
+        "repo/old/other-20261217T100000Z/manifest.json": "{}",
+        "repo/.git/modules/sub/config": "",
+        "repo/members/everybody/other.json": json.dumps([settings]),
+        "repo/lib/deep.json": "[" * 50000,
+    }
+    for name, text in texts.items():
+        (home / name).parent.mkdir(parents=True, exist_ok=True)
+        (home / name).write_text(text)
+    secret = {*[*texts][:3], "repo/staging/operator", "repo/authority/ca.key"}
+    bundle = collect(home, "repo", named=["."])
+    bundle.add_requested([f"{home}/{name}" for name in (*secret, *texts, "repo/.git/HEAD")], [])
+    copied = list_copied(bundle, home)
+    assert (bundle.refused, copied & secret) == ({f"{home}/{name}" for name in secret}, set())
+    assert copied >= {"repo/.git/HEAD", *[*texts][3:]}
 
 
 def test_a_listing_shows_no_private_names(home):
