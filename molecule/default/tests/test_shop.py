@@ -164,7 +164,6 @@ def test_a_release_that_answers_500():
     assert_both_serve("1.1")
 
 
-@pytest.mark.operation
 @pytest.mark.usefixtures("_clients", "_files_restored")
 @pytest.mark.parametrize(
     ("change", "reason"),
@@ -180,7 +179,6 @@ def test_a_bad_release(change, reason):
     assert_both_serve("1.1")
 
 
-@pytest.mark.operation
 @pytest.mark.usefixtures("_clients", "_files_restored")
 def test_a_slow_release():
     run(f"""echo 'import time; time.sleep(20); VERSION = "slow"' >>app.py\n{UPDATE}""")
@@ -205,7 +203,6 @@ def test_a_release_from_an_archive():
     """)
 
 
-@pytest.mark.operation
 @pytest.mark.usefixtures("_clients")
 def test_a_restart():
     before = list_running()
@@ -213,7 +210,6 @@ def test_a_restart():
     assert len(list_running().keys() - before.keys()) == 2
 
 
-@pytest.mark.operation
 @pytest.mark.usefixtures("_clients")
 def test_a_drain_of_the_agent_without_redis(play):
     [with_redis] = list_running("example/shop/prod/redis").values()
