@@ -18,7 +18,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._balancer import AU
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
-from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import PASSWORDS, Secrets
 from ansible_collections.aurora.cluster.plugins.plugin_utils._warnings import warn
 
 Groups = Mapping[str, list[str]]
@@ -71,7 +71,7 @@ def choose_directory(directory: str, only_looks: bool) -> str:
 
     Describing a component generates missing secrets. A play that only looks, on a controller without any, puts them where Ansible deletes them.
     """
-    if only_looks and not os.path.exists(os.path.expanduser(directory)):
+    if only_looks and not any(os.path.lexists(Secrets(directory).path(name)) for name in (*PASSWORDS, "ca.crt")):
         return os.path.join(constants.DEFAULT_LOCAL_TMP, "secrets")
     return directory
 

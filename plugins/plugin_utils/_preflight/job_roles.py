@@ -108,6 +108,5 @@ def check_job_roles(
         if private and (method != "package" or "embedded" not in str(version)):
             warnings.add(f"only this collection's executor and observer use the secrets and logins of {ROLES}", host)
     if (private or logins) and first.get("aurora_cluster_security", "none") == "none":
-        warnings.add(
-            f"{LOGINS} has no effect, and anybody can run a job in any role and read its secrets: set aurora_cluster_security"
-        )
+        unused = f"{LOGINS} has no effect, and " if logins else ""
+        warnings.add(f"{unused}anybody can run a job in any role and read its secrets: set aurora_cluster_security")
