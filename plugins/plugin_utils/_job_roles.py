@@ -13,7 +13,8 @@ from ansible_collections.aurora.cluster.plugins.module_utils._job_roles import D
 Roles = Mapping[str, Mapping[str, Any]]
 SHIRO_PREFIX = "job-role-"
 # The upstream scheduler checks createJob, scheduleCronJob and replaceCronTemplate against the key of the job, but starts tasks for the key
-# in its taskConfig, which may name any role. The executor sees only the second key. So members get only the other calls there.
+# in its taskConfig, which may name any role. The executor sees only the second key. So members get these calls only from a scheduler with the guard.
+GUARDED_CALLS = ("createJob", "scheduleCronJob", "replaceCronTemplate")
 SAFE_CALLS = (
     *("startJobUpdate", "pauseJobUpdate", "resumeJobUpdate", "abortJobUpdate", "rollbackJobUpdate", "pulseJobUpdate"),
     *("addInstances", "killTasks", "restartShards", "startCronJob", "descheduleCronJob"),
@@ -51,8 +52,19 @@ def describe_for_agent(roles: Roles, logins: Mapping[str, str], secured: bool) -
     return {"job_roles": public, "files": files, "directories": directories}
 
 
+def _grant_calls(roles: Roles, calls: tuple[str, ...]) -> dict[str, str]:
+    return {
+        SHIRO_PREFIX + name: ", ".join(f"thrift.AuroraSchedulerManager:{call}:{name}" for call in calls)
+        for name, role in roles.items()
+        if role["logins"]
+    }
+
+
 def describe_for_scheduler(roles: Roles, logins: Mapping[str, str], kind: str) -> dict[str, dict[str, str]]:
-    """The filter _job_roles_for_scheduler: return the lines of Shiro's sections users and roles. kind: embedded, java, or "" if unknown."""
+    """The filter _job_roles_for_scheduler: return the lines of Shiro's sections users and roles. kind: embedded, java, or "" if unknown.
+
+    guarded_roles is the section roles for an upstream scheduler that has loaded the guard.
+    """
     calls = ("*",) if kind == "embedded" else SAFE_CALLS
     users = {
         login: ", ".join(
@@ -60,9 +72,8 @@ def describe_for_scheduler(roles: Roles, logins: Mapping[str, str], kind: str) -
         )
         for login, password in logins.items()
     }
-    permissions = {
-        SHIRO_PREFIX + name: ", ".join(f"thrift.AuroraSchedulerManager:{call}:{name}" for call in calls)
-        for name, role in roles.items()
-        if role["logins"]
+    return {
+        "users": users,
+        "roles": _grant_calls(roles, calls),
+        "guarded_roles": _grant_calls(roles, SAFE_CALLS + GUARDED_CALLS),
     }
-    return {"users": users, "roles": permissions}

@@ -6,6 +6,11 @@
   vars:
     _common_about: "{{ __aurora_scheduler_about }}"
 
+- name: Remove the compiled guard and the rest of the Java starter
+  ansible.builtin.file:
+    path: /usr/local/lib/aurora-cluster-java
+    state: absent
+
 # The package stays, and may serve something else from now on.
 - name: Unmask nginx.service
   ansible.builtin.systemd_service:

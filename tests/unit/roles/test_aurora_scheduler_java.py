@@ -6,6 +6,7 @@ from __future__ import annotations
 import json
 import os
 import runpy
+import shutil
 import signal
 import socket
 import subprocess
@@ -17,7 +18,8 @@ import pytest
 from run_ansible import run_ansible
 
 PROGRAM = Path(__file__).parents[3] / "roles/aurora_scheduler/files/start_java.py"
-NAMES = runpy.run_path(str(PROGRAM))
+NAMES = runpy.run_path(str(PROGRAM.with_name("zookeeper_correction.py")))
+WATCH = runpy.run_path(str(PROGRAM.with_name("shutdown_watch.py")))
 
 
 def start(home: Path, *arguments: str, **environment: str) -> list[str]:
@@ -27,7 +29,7 @@ def start(home: Path, *arguments: str, **environment: str) -> list[str]:
     (home / "bin/java").chmod(0o755)
     environment = {"JAVA_HOME": "/starter", "TMPDIR": str(home), "PATH": f"{home}/bin", **environment}
     done = subprocess.run(
-        [sys.executable, PROGRAM, *arguments], env=environment, capture_output=True, text=True, check=True
+        [sys.executable, "-IB", PROGRAM, *arguments], env=environment, capture_output=True, text=True, check=True
     )
     return done.stdout.splitlines()
 
@@ -64,6 +66,7 @@ def test_a_script_that_ignores_java_home_gets_the_correction(tmp_path):
         (tmp_path / name).mkdir()
         (tmp_path / name / "java").write_text(text)
         (tmp_path / name / "java").chmod(0o755)
+    shutil.copytree(PROGRAM.parent, tmp_path / "starter", dirs_exist_ok=True)
     environment = {"PATH": f"{tmp_path}/starter:{tmp_path}/real", "CLASSPATH": str(jar), "TMPDIR": str(tmp_path)}
     said = subprocess.check_output(["/bin/sh", "-c", "exec java Main"], env=environment, text=True, timeout=120)
     assert Path(said.partition(":")[0], NAMES["CLASS"]).read_bytes() == NAMES["CORRECTED"]
@@ -75,7 +78,7 @@ def test_a_script_that_ignores_java_home_gets_the_correction(tmp_path):
     ids=["starting", "running", "back-in-time", "shut-down"],
 )
 def test_only_a_scheduler_that_has_shut_down_is_killed(monkeypatch, answers, kills):
-    watch, left, killed = NAMES["kill_after_shutdown"], answers[::-1], []
+    watch, left, killed = WATCH["kill_after_shutdown"], answers[::-1], []
     monkeypatch.setitem(watch.__globals__, "PAUSE", 0)
     monkeypatch.setitem(watch.__globals__, "is_listening", lambda _port: left.pop())
     monkeypatch.setattr(os, "getppid", lambda: 77 if left else 1)
@@ -88,9 +91,9 @@ def test_a_port_counts_only_while_it_listens():
     with socket.socket() as server:
         server.bind(("127.0.0.1", 0))
         port = server.getsockname()[1]
-        assert not NAMES["is_listening"](port)
+        assert not WATCH["is_listening"](port)
         server.listen()
-        assert NAMES["is_listening"](port)
+        assert WATCH["is_listening"](port)
 
 
 @pytest.mark.ansible

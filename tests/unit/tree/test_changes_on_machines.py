@@ -57,8 +57,8 @@ TASKS = {
     "roles/_common/tasks/take_over.yml": (2, STATE),
     "roles/_common/tasks/uninstall.yml": (1, "only if the fact ownership says that the component was deployed"),
     "roles/aurora_scheduler/tasks/uninstall.yml": (
-        1,
-        "only if the fact ownership says that the component was deployed",
+        2,
+        f"only if the fact ownership says that the component was deployed; {NAMED}",
     ),
     "roles/cluster_balancer/tasks/configure.yml": (1, NAMED),
     "roles/cluster_monitoring/tasks/_node_exporter.yml": (1, NAMED),

@@ -113,6 +113,9 @@ def test_members_cannot_create_jobs_for_other_roles_at_the_upstream_scheduler(ki
     calls = {one.split(":")[1] for one in theirs["roles"]["job-role-shop"].split(", ")}
     assert "startJobUpdate" in calls
     assert not calls & {"*", "createJob", "scheduleCronJob", "replaceCronTemplate"}
+    guarded = set(theirs["guarded_roles"]["job-role-shop"].split(", "))
+    more = {"createJob", "scheduleCronJob", "replaceCronTemplate"}
+    assert guarded == {f"thrift.AuroraSchedulerManager:{call}:shop" for call in calls | more}
 
 
 @pytest.mark.parametrize(("mode", "closed"), [(0o750, True), (0o744, True), (0o711, False)])

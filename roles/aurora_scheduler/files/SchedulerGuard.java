@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+package aurora.cluster;
+
+import com.google.inject.Provider;
+import com.google.inject.matcher.Matchers;
+import com.google.inject.servlet.ServletModule;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.Objects;
+import javax.servlet.http.HttpServlet;
+import javax.servlet.http.HttpServletRequest;
+import javax.servlet.http.HttpServletResponse;
+import javax.ws.rs.ForbiddenException;
+import javax.ws.rs.GET;
+import javax.ws.rs.POST;
+import org.aopalliance.intercept.MethodInvocation;
+import org.apache.aurora.common.net.http.handlers.AbortHandler;
+import org.apache.aurora.common.net.http.handlers.QuitHandler;
+import org.apache.aurora.common.stats.Stats;
+import org.apache.aurora.gen.JobConfiguration;
+import org.apache.aurora.gen.ResponseCode;
+import org.apache.aurora.gen.TaskQuery;
+import org.apache.aurora.gen.apiConstants;
+import org.apache.aurora.scheduler.base.Query;
+import org.apache.aurora.scheduler.http.LogConfig;
+import org.apache.aurora.scheduler.storage.Storage;
+import org.apache.aurora.scheduler.thrift.Responses;
+import org.apache.aurora.scheduler.thrift.aop.AopModule;
+
+/** Closes three holes of the upstream scheduler. guard_loader.py loads it. */
+public class SchedulerGuard extends ServletModule {
+  @Override
+  protected void configureServlets() {
+    checkCalls();
+    if ("closed".equals(System.getenv("AURORA_ADMIN_PAGES"))) {
+      closeAdminPages();
+    }
+    // The role and the audit read this on the page /vars.
+    Stats.exportLong("aurora_cluster_guard_loaded").set(1);
+  }
+
+  private void checkCalls() {
+    Provider<Storage> storage = getProvider(Storage.class);
+    AopModule.bindThriftDecorator(binder(), AopModule.THRIFT_IFACE_MATCHER, call -> {
+      switch (call.getMethod().getName()) {
+        case "createJob":
+        case "scheduleCronJob":
+        case "replaceCronTemplate":
+          return requireOneKey(call);
+        case "pruneTasks":
+          return pruneOnlyMatches(call, storage.get());
+        default:
+          return call.proceed();
+      }
+    });
+  }
+
+  private void closeAdminPages() {
+    // The handlers themselves refuse, so the spelling of a path does not matter.
+    bindInterceptor(
+        Matchers.only(QuitHandler.class).or(Matchers.only(AbortHandler.class)).or(Matchers.only(LogConfig.class)),
+        Matchers.annotatedWith(POST.class).or(Matchers.annotatedWith(GET.class)),
+        call -> { throw new ForbiddenException(); });
+    // A harmless GET gets 403 instead of 405, which shows an audit that the pages are closed.
+    serve("/quitquitquit", "/abortabortabort", "/logconfig").with(new HttpServlet() {
+      @Override
+      protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        response.sendError(HttpServletResponse.SC_FORBIDDEN);
+      }
+    });
+  }
+
+  /** Permissions are checked against the job's key, but tasks run under their own. */
+  private static Object requireOneKey(MethodInvocation call) throws Throwable {
+    JobConfiguration job = (JobConfiguration) call.getArguments()[0];
+    if (job != null && job.isSetTaskConfig() && !Objects.equals(job.getKey(), job.getTaskConfig().getJob())) {
+      return Responses.addMessage(Responses.empty(), ResponseCode.INVALID_REQUEST, "The job and its task must have the same key.");
+    }
+    return call.proceed();
+  }
+
+  /** The scheduler takes an empty set, of tasks or of states, for all of them. */
+  private static Object pruneOnlyMatches(MethodInvocation call, Storage storage) throws Exception {
+    TaskQuery query = (TaskQuery) call.getArguments()[0];
+    if (query.getStatusesSize() == 0) {
+      query.setStatuses(apiConstants.TERMINAL_STATES);
+    }
+    if (!Collections.disjoint(query.getStatuses(), apiConstants.ACTIVE_STATES)) {
+      return Responses.addMessage(Responses.empty(), ResponseCode.ERROR, "Only tasks that have ended can be pruned.");
+    }
+    // Under the write lock, no task can vanish between this look and the scheduler's own.
+    return storage.write(stores -> {
+      boolean matches = stores.getTaskStore().fetchTasks(Query.arbitrary(query)).iterator().hasNext();
+      if (!matches || (query.isSetLimit() && query.getLimit() == 0)) {
+        return Responses.ok();
+      }
+      try {
+        return call.proceed();
+      } catch (Exception | Error known) {
+        throw known;
+      } catch (Throwable other) {
+        throw new IllegalStateException(other);
+      }
+    });
+  }
+}
