@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any
 from ..common.states import ACTIVE, KEY, LAUNCHED, TERMINAL, WAITING
 from ..protocol.structures import CALLS
 from . import configs, cron, maintenance, quota, store, update_calls
+from .instance_ranges import describe_groups
 from .tasks import MALFORMED, Refused, Updating, job_of, matching, path_of
 from .update_calls import Answer, Call, Fields
 
@@ -216,7 +217,7 @@ def get_role_summary(scheduler: Scheduler) -> Answer:
 
 
 def get_config_summary(scheduler: Scheduler, job: Fields) -> Answer:
-    groups = update_calls.shown(configs.groups(scheduler.updates.configs(job), scheduler.updates.is_limited(job)))
+    groups = describe_groups(configs.groups(scheduler.updates.configs(job), scheduler.updates.is_limited(job)))
     return {"configSummaryResult": {"summary": {"key": job, "groups": groups}}}
 
 
