@@ -10,5 +10,6 @@ bugfixes:
     Before, the upstream scheduler then deleted all tasks of the cluster.
   - A closed pipe no longer stops a command halfway with exit code 0. A kill gives up after 254 seconds for a batch.
     ``host_drain`` writes ``--unsafe_hosts_file`` after a time-out too.
+    ``update start`` no longer reports an unchanged job while another update of the upstream scheduler may still roll back.
   - As with Apache's clients, killing or restarting a job without tasks succeeds, ``update start --strict`` accepts a new job, ``job diff`` compares cron jobs,
     and ``aurora-admin`` accepts ``-v``, ``-q`` and the logging flags.

@@ -48,6 +48,7 @@ class Double:
 
 RESULTS = {
     "getJobs": "getJobsResult",
+    "getJobUpdateSummaries": "getJobUpdateSummariesResult",
     "getQuota": "getQuotaResult",
     "populateJobConfig": "populateJobResult",
     "getTasksWithoutConfigs": "scheduleStatusResult",

@@ -100,3 +100,10 @@ def test_flags_of_apaches_library_are_accepted(run, double):
     code, out, err = run("get_cluster_config", *flags, "example")
     assert (code, '"name": "example"' in out, err.count("has no effect")) == (0, True, 3)
     assert run("get_cluster_config", "--log_to_stdrr=INFO", "example")[0] == 6
+
+
+def test_an_update_is_not_called_unchanged_while_another_may_roll_back(run, double):
+    """The upstream scheduler answers so as soon as the other update has replaced the last task."""
+    double.answers["getJobUpdateSummaries"] = {"updateSummaries": [{"key": {"job": {}, "id": "first"}}]}
+    code, out, err = run("update", "start", "--wait", KEY, "jobs.aurora")
+    assert (code, "unchanged" in out, "is being updated; wait for update first" in err) == (10, False, True), err

@@ -163,8 +163,13 @@ def begin(command: Command, wanted: dict[str, Any], message: str | None, loaded:
     response = call(request={**wanted, "metadata": [ours]}, message=message)
     result = command.api.content(response)
     if "key" not in result and response.get("responseCode") == "OK":
-        print(words(response) or "Job is unchanged by proposed update.")
-        return None
+        # The upstream scheduler says so too while an update watches its last instances, and may still roll back.
+        if not (active := summaries(command, jobKey=command.job, updateStatuses=GOING)):
+            print(words(response) or "Job is unchanged by proposed update.")
+            return None
+        result = {"key": active[0]["key"], "updateSummary": active[0]}
+        reason = f"Job {command.name} is being updated; wait for update {result['key']['id']} or abort it"
+        response = {"responseCode": "INVALID_REQUEST", "details": [{"message": reason}]}
     if ours not in (result.get("updateSummary") or {}).get("metadata", []):  # else an earlier attempt has begun it
         command.api.accept(response)
     page = command.api.page(*command.job.values(), "update", result["key"]["id"])
