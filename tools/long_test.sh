@@ -21,6 +21,7 @@ commit=""
 case "$part" in
   layouts) pytest --numprocesses 2 --dist loadgroup -m operation tests/layouts ;;
   embedded) for tests in embedded/*/tests; do pytest -m slow "$tests"; done ;;
+  aurora) pytest embedded/aurora/tests/compare_with_upstream.py; tools/molecule.sh aurora ;;
   fresh) pytest --capture=no tests/fresh ;;
   *) tools/molecule.sh "$part" ;;
 esac

@@ -47,7 +47,7 @@ options:
     version_added: 1.0.0
   limits:
     description:
-      - The flags C(max_tasks_per_job) and C(max_update_instance_failures) of the upstream scheduler, if they are not the defaults.
+      - The flags C(max_tasks_per_job) and C(max_update_instance_failures) of the scheduler, if they are not the defaults.
         The scheduler does not report them.
     type: dict
     default: {}

@@ -340,3 +340,15 @@ def test_running_task_keeps_its_ways_until_its_next_update(server):
     assert server.call("startJobUpdate", request=change)["responseCode"] == "OK"
     server.turn()
     assert as_aurora()
+
+
+def test_a_job_that_is_being_updated_is_not_created(web):
+    web.result("startJobUpdate", request=request("echo bye"))
+    assert web.call("createJob", description=JOB)["responseCode"] == "JOB_UPDATING_ERROR"
+
+
+def test_a_diff_takes_numbers_of_instances_that_an_update_refuses(web):
+    for count, verb in ((0, "remove"), (4001, "add")):
+        assert web.result("getJobUpdateDiff", request=request("echo bye", count))[verb]
+        assert "Invalid instance count" in refusal(web.call("startJobUpdate", request=request("echo bye", count)))
+    assert "Invalid instance count" in refusal(web.call("getJobUpdateDiff", request=request("echo bye", 2**31 - 1)))

@@ -155,14 +155,22 @@ def accept_template(scheduler: Scheduler, description: Fields) -> Fields:
     return template
 
 
+def refuse_during_update(scheduler: Scheduler, description: Fields) -> None:
+    """As upstream, an update is a reason before a wrong schedule or policy is."""
+    config = accept(description)
+    if "cronSchedule" in description and not config["isService"]:
+        scheduler.check_creation(config, description.get("instanceCount"))
+
+
 def schedule_cron_job(scheduler: Scheduler, description: Fields) -> Answer:
+    refuse_during_update(scheduler, description)
     scheduler.crons.schedule(accept_template(scheduler, description))
     return None
 
 
 def replace_cron_template(scheduler: Scheduler, config: Fields) -> Answer:
+    refuse_during_update(scheduler, config)
     template = accept_template(scheduler, config)
-    scheduler.updates.refuse_during(template["key"])
     scheduler.crons.require_template(template["key"])
     scheduler.crons.schedule(template)
     return None

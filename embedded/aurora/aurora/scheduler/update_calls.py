@@ -72,7 +72,8 @@ def read_request(scheduler: Scheduler, request: Fields) -> tuple[Fields, list[in
 def get_diff(scheduler: Scheduler, request: Fields) -> Answer:
     description, only = read_request(scheduler, request)
     key = description["taskConfig"]["job"]
-    old, change = scheduler.updates.configs(key), scheduler.updates.diff(key, description, only, trim=True)
+    old = scheduler.updates.configs(key)
+    change = scheduler.updates.diff(key, description, only, trim=True, any_count=True)  # as upstream
     touched = {*change["remove"], *(i for group, _config in change["update"] for i in group)}
     limited = scheduler.updates.is_limited(key)
     groups = {
@@ -87,7 +88,7 @@ def get_diff(scheduler: Scheduler, request: Fields) -> Answer:
 def start(scheduler: Scheduler, request: Fields, message: str | None = None) -> Answer:
     description, only = read_request(scheduler, request)
     settings, key = accept_settings(request["settings"]), description["taskConfig"]["job"]
-    most = description["instanceCount"] - 1  # an update of which all instances fail has failed
+    most = max(0, description["instanceCount"] - 1)  # an update of which all instances fail has failed
     description["settings"] = {**settings, "max_total_failures": min(settings["max_total_failures"], most)}
     if strangers := {*(only or ())} - {*scheduler.updates.configs(key)} - {*range(description["instanceCount"])}:
         raise Refused(f"These instances do not exist and would not be added by the update: {sorted(strangers)!s:.200}")

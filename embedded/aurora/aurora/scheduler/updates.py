@@ -18,6 +18,7 @@ from .tasks import CONFIG, KEY, MESSAGE, Refused, Updating, check_shape, job_of,
 Fields = dict[str, Any]
 
 log = logging.getLogger("updates")
+MOST_COMPARED = 50_000  # instances; a diff needs no login, and must not fill the memory
 PAUSES = {"ROLLING_FORWARD": "ROLL_FORWARD_PAUSED", "ROLLING_BACK": "ROLL_BACK_PAUSED"}
 GOING = (*PAUSES, *PAUSES.values())
 ENDS = ("ROLLED_FORWARD", "ROLLED_BACK", "ABORTED", "FAILED", "ERROR")
@@ -146,11 +147,11 @@ class Updates:
             self.scheduler.set_status(self.scheduler.make_task(old[instance], number), "PENDING")
         return new
 
-    def diff(self, key, description, only=None, trim=False):
+    def diff(self, key, description, only=None, trim=False, any_count=False):
         """What an update would do with which instances, or with only those that are given; trim: of these it removes any
-        that the job has no longer."""
+        that the job has no longer; any_count: also for a number of instances that no job may have."""
         old, config, count = self.configs(key), description["taskConfig"], description["instanceCount"]
-        self.scheduler.check(config, count)
+        self.scheduler.check(config, 1 if any_count and 0 <= count <= MOST_COMPARED else count)
         self.scheduler.crons.refuse_template(key)
         limited = self.is_limited(key)
         wanted = {*old, *range(count)} if only is None else {*only}
@@ -167,24 +168,26 @@ class Updates:
         """The new update's id, or None where nothing would change."""
         config, settings = description["taskConfig"], description["settings"]
         key, user = config["job"], str(config.get("owner", {}).get("user", ""))
-        change, old = self.diff(key, description, instances, trim), self.configs(key)
-        self.refuse_during(key)
+        change, old = self.diff(key, description, instances, trim, any_count=trim), self.configs(key)
+        touched = sorted([*change["add"], *change["remove"], *(i for group, _old in change["update"] for i in group)])
         check_shape(settings, SETTINGS, "settings")
         if not config["isService"]:
             raise Refused("Updates are not supported for non-service tasks.")
         if settings["batch_size"] < 1 or min(settings[name] for name in SETTINGS) < 0:
             raise Refused("update_config: batch_size must be above 0, and no other number below it")
+        if not touched:
+            self.refuse_during(key)  # unlike upstream: that update may still roll back
+            return None
+        self.scheduler.check(config, description["instanceCount"])
         if settings["max_total_failures"] >= description["instanceCount"]:
             raise Refused("update_config: max_total_failures must be below the number of instances")
-        touched = sorted([*change["add"], *change["remove"], *(i for group, _old in change["update"] for i in group)])
-        if not touched:
-            return None
         update = {"id": str(uuid.uuid4()), "job": key, "user": user, "settings": settings, "config": config}
         update |= {"instances": touched, "remove": change["remove"], "done": [], "events": []}
         update |= {"metadata": description["metadata"]} if description.get("metadata") else {}
         update |= {"limited": True} if self.is_limited(key) else {}
         update["before"] = groups({i: old[i] for i in touched if i in old}, "limited" in update)
         self.scheduler.quotas.check_update(update)
+        self.refuse_during(key)  # last, as upstream, because only this refusal names the other update
         if latest := self.known.get(path_of(key)):
             self.store.put(latest["id"], latest, "history")
         self.to(update, "ROLLING_FORWARD", message)

@@ -265,7 +265,7 @@ class Cluster:
             elif "update" not in step and not any(found.get(verb) for verb in ("add", "remove", "update")):
                 return compare.Row(row.key, row.kind, compare.SAME)  # the embedded one ignores what it does not use
             elif embedded:
-                why = refusals.check_embedded_update(step["request"])
+                why = refusals.check_embedded_update(step["request"], self.limits)
             else:
                 why = refusals.check_update(step["request"], self.limits)
         return row._replace(state=compare.REFUSED, why=why) if why else row

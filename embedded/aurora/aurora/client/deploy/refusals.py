@@ -35,8 +35,10 @@ def check_update(request: Plain, limits: dict[str, int]) -> str:
     return check_instances(request["instanceCount"], limits)
 
 
-def check_embedded_update(request: Plain) -> str:
+def check_embedded_update(request: Plain, limits: dict[str, int]) -> str:
     """Return why the embedded scheduler refuses a JobUpdateRequest, or an empty string."""
     names = {"slaAware": "sla_aware", "blockIfNoPulsesAfterMs": "pulse_interval_secs"}
     asked = [name for setting, name in names.items() if request["settings"].get(setting)]
-    return f"Not supported by the embedded scheduler: {', '.join(asked)} in update_config" if asked else ""
+    if asked:
+        return f"Not supported by the embedded scheduler: {', '.join(asked)} in update_config"
+    return check_instances(request["instanceCount"], limits)
