@@ -30,7 +30,16 @@ from conftest import (
     tasks,
     wait_for_all_schedulers,
 )
+from kept_state import CREATED, create_cron_and_quota, list_updates, read_cron_and_quota, spoil_cron_and_quota
 from scenario import ROOT
+from team_week import VARIABLES, Week, join_team
+
+
+@pytest.fixture(scope="module")
+def clients():
+    """The machine with the clients. The scheduler has a cron job and a quota from now on."""
+    create_cron_and_quota(CLUSTER.machine("one"))
+    return CLUSTER.machine("one")
 
 
 def test_a_restart_costs_no_task_and_no_request():
@@ -39,12 +48,14 @@ def test_a_restart_costs_no_task_and_no_request():
     assert operation.after.keys() == operation.before.keys()
 
 
-def test_another_scheduler_takes_over_from_one_that_is_killed():
-    leading = leader()
+def test_another_scheduler_takes_over_from_one_that_is_killed(clients):
+    leading, updates = leader(), list_updates(clients, JOB)
+    assert updates
     with Operation("kill -9 of the leader") as operation:
         CLUSTER.machine(leading).check_output("systemctl kill --kill-who=main --signal=KILL aurora-scheduler")
         leader()
     assert operation.after.keys() == operation.before.keys()
+    assert (read_cron_and_quota(clients), list_updates(clients, JOB)) == (CREATED, updates)
 
 
 def test_an_update_goes_on_when_the_leader_is_killed():
@@ -158,15 +169,8 @@ def test_another_build_comes_to_one_scheduler_after_another(tmp_path):
     assert operation.after.keys() == operation.before.keys()
 
 
-def test_the_embedded_scheduler_takes_over_the_jobs_and_gives_them_back():
-    # The embedded scheduler refuses webhook_config.
-    for wish in ({"aurora_scheduler_install_method": "package", "aurora_scheduler_options": {}}, {}):
-        play("replace_scheduler", **wish)
-        assert len(all_running()) == COUNT
-
-
 @pytest.fixture(scope="module")
-def backup(tmp_path_factory) -> Path:
+def backup(tmp_path_factory, clients) -> Path:
     directory = tmp_path_factory.mktemp("backups")
     with Operation("backup"):
         play("backup", backup_directory=str(directory))
@@ -174,10 +178,14 @@ def backup(tmp_path_factory) -> Path:
     return made
 
 
-def test_tasks_live_on_while_their_cluster_is_restored(backup):
+def test_tasks_live_on_while_their_cluster_is_restored(backup, clients):
+    updates = list_updates(clients, JOB)
+    assert updates
+    spoil_cron_and_quota(clients)
     with Operation("restore, while the tasks go on") as operation:
         play("restore", restore_from=str(backup), restore_over_tasks=True)
     assert operation.after.keys() == operation.before.keys()
+    assert (read_cron_and_quota(clients), list_updates(clients, JOB)) == (CREATED, updates)
 
 
 def test_a_restore_ends_when_all_tasks_run(backup):
@@ -188,9 +196,18 @@ def test_a_restore_ends_when_all_tasks_run(backup):
     assert len(tasks()[0].keys() - before.keys()) == COUNT
 
 
-@pytest.fixture
-def secured(tmp_path_factory) -> dict[str, str]:
+def test_the_embedded_scheduler_takes_over_the_jobs_and_gives_them_back(clients):
+    # The embedded scheduler refuses webhook_config.
+    for wish in ({"aurora_scheduler_install_method": "package", "aurora_scheduler_options": {}}, {}):
+        play("replace_scheduler", **wish)
+        assert len(all_running()) == COUNT
+        assert (read_cron_and_quota(clients), list_updates(clients, JOB)) == (CREATED, [])
+
+
+@pytest.fixture(scope="module")
+def secured(tmp_path_factory) -> dict[str, object]:
     return {
+        **VARIABLES,
         "aurora_cluster_security": "tls",
         "aurora_cluster_secrets_directory": str(tmp_path_factory.getbasetemp() / "secrets"),
     }
@@ -198,7 +215,7 @@ def secured(tmp_path_factory) -> dict[str, str]:
 
 @pytest.mark.parametrize("way", ["authentication", "tls"])
 def test_a_cluster_that_runs_is_secured(way, secured):
-    secured["aurora_cluster_security"] = way
+    secured = {**secured, "aurora_cluster_security": way}
     with Operation(f"secure to {way}") as operation:
         play("secure", **secured)
     assert operation.lost == 0
@@ -207,6 +224,18 @@ def test_a_cluster_that_runs_is_secured(way, secured):
     audit = CLUSTER.play("playbooks/audit.yml", variables=secured, timeout=600)
     assert "can stop aurora_scheduler on port 8081 without authentication" in audit.words
     assert "accepts commands without authentication" not in audit.words
+
+
+@pytest.fixture(scope="class")
+def team(secured, tmp_path_factory):
+    with join_team(
+        CLUSTER, "one", tmp_path_factory.mktemp("week"), lambda path: play("jobs", jobs_from=str(path), **secured)
+    ) as joined:
+        yield joined
+
+
+class TestWeek(Week):
+    """With the team that the last test has deployed."""
 
 
 def test_the_cluster_stands_failures_without_loss(security):
