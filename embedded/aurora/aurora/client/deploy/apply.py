@@ -16,6 +16,7 @@ from ...common.states import TERMINAL
 from ..client import Api, words
 from ..commands.command import ACTIVE, instance_of, last_event, spans
 from ..commands.updates import CLIENT_ID, ENDS, PAUSED
+from ..commands.updates import GOING as UPDATING
 from ..exit_codes import NETWORK, TIMEOUT, Exit
 from ..job_files import same
 from . import health
@@ -141,7 +142,12 @@ class Carrier:
         response = self.api.request("startJobUpdate", request={**step["request"], "metadata": [ours]}, message="")
         found = self.api.content(response)
         if "key" not in found and response.get("responseCode") == "OK":
-            self.mark(name, DONE, unchanged or words(response) or "unchanged")
+            # The upstream scheduler says so too while an update watches its last instances, as after a repeated call.
+            query = {"jobKey": key_of(step["key"]), "updateStatuses": UPDATING}
+            if active := self.api.call("getJobUpdateSummaries", jobUpdateQuery=query).get("updateSummaries"):
+                self.mark(name, GOING, "in progress", update=active[0]["key"])
+            else:
+                self.mark(name, DONE, unchanged or words(response) or "unchanged")
         elif "key" in found and ours in (found.get("updateSummary") or {}).get("metadata", []):
             self.mark(name, GOING, "started", update=found["key"])
         else:
