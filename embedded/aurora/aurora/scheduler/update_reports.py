@@ -62,7 +62,7 @@ def read_times(task: Fields) -> dict[str, int]:
 
 
 def list_removals(update: Fields, tasks: list[Fields]) -> list[InstanceEvent]:
-    """Return the events of instances that got no new task: those that the update removes, and those that its rollback removes."""
+    """Return the events of instances that got no new task, because the update or its rollback removes them."""
     started, modified = (update["events"][i]["timestampMs"] for i in (0, -1))
     added = {*update["instances"]} - {i for group, _config in update["before"] for i in group}
     rollback, events = find_rollback(update), []
