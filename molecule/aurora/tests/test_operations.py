@@ -222,7 +222,7 @@ def test_a_cluster_that_runs_is_secured(way, secured):
     again = CLUSTER.play("site.yml", variables=secured, timeout=1200)
     assert (again.status, again.changes) == (0, {}), again.said
     audit = CLUSTER.play("playbooks/audit.yml", variables=secured, timeout=600)
-    assert "can stop aurora_scheduler on port 8081 without authentication" in audit.words
+    assert "can stop aurora_scheduler on port 8081 without authentication" not in audit.words
     assert "accepts commands without authentication" not in audit.words
 
 
