@@ -3,6 +3,7 @@
 
 import json
 import os
+import random
 import shutil
 import time
 from types import SimpleNamespace
@@ -19,6 +20,7 @@ from test_scheduler import end_penalty, report
 
 ask, run, world = test_observer.ask, test_commands.run, test_commands.world
 EXECUTORS = "slaves/s/frameworks/f/executors"
+PLACE = {"slaveId": "a", "slaveHost": "h1"}
 
 
 def note_calls(monkeypatch, owner, name):
@@ -174,7 +176,7 @@ def sent(run, world, monkeypatch):
 def run_all(scheduler):
     end_penalty(scheduler)
     for task in scheduler.tasks("PENDING"):
-        placed = {**task["assignedTask"], "slaveId": "a", "slaveHost": "h1"}
+        placed = {**task["assignedTask"], **PLACE}
         scheduler.set_status({**task, "assignedTask": placed}, "RUNNING")
 
 
@@ -184,8 +186,8 @@ def end_instance(scheduler, instance, state="TASK_FAILED"):
     return command.id_of(task)
 
 
-def open_logs(key=KEY, follow=False):
-    options = SimpleNamespace(key=key, arguments=["INSTANCES"], stderr=False, previous=False, follow=follow)
+def open_logs(key=KEY, follow=False, previous=False):
+    options = SimpleNamespace(key=key, arguments=["INSTANCES"], stderr=False, previous=previous, follow=follow)
     return logs.Job(command.Command(options))
 
 
@@ -198,6 +200,46 @@ def test_logs_fetch_history_only_for_instances_without_a_started_task(world, sen
     world.scheduler.stop_tasks(JOB, [8], "KILLING")
     report(world.scheduler, "TASK_KILLED", "KILLING")
     assert (8 in open_logs().choose(), open_logs(f"{KEY}/8-9").choose()[8]["status"]) == (False, "KILLED")
+
+
+def test_previous_fetches_only_the_tasks_before_the_current_ones(world, sent):
+    crashed = end_instance(world.scheduler, 7)
+    run_all(world.scheduler)
+    sent.clear()
+    chosen = open_logs(previous=True).choose()
+    assert (command.id_of(chosen[7]), len(chosen)) == (crashed, 100)
+    assert len(sent) == 100 + 100 + 99  # a killed task may have retried a crash
+
+
+def test_previous_chooses_as_from_the_whole_history(run, world):
+    run.write(instances=6)
+    ok(run("job", "create", KEY, "jobs.aurora"))
+    scheduler, dice = world.scheduler, random.Random(75)
+    run_all(scheduler)
+    for _step in range(50):
+        event = dice.choice(["crash", "crash", "restart", "restart", "unstarted", "forget", "remove", "add"])
+        active, ended = scheduler.tasks("RUNNING"), scheduler.tasks("KILLED", "FAILED")
+        instance = command.instance_of(dice.choice(active))
+        if event in ("crash", "unstarted"):
+            end_instance(scheduler, instance)
+        if event == "unstarted":
+            end_penalty(scheduler)
+            for task in scheduler.tasks("PENDING"):
+                scheduler.set_status({**task, "assignedTask": {**task["assignedTask"], **PLACE}}, "ASSIGNED")
+        if event in ("restart", "unstarted") or (event == "remove" and len(active) > 2):
+            state = "KILLING" if event == "remove" else "RESTARTING"
+            scheduler.stop_tasks(JOB, [instance], state)
+            report(scheduler, "TASK_KILLED", state)
+        elif event == "forget" and ended:
+            scheduler.forget(dice.choice(ended))
+        elif event == "add":
+            ok(run("job", "add", f"{KEY}/{instance}", 1))
+        run_all(scheduler)
+        for key in (KEY, f"{KEY}/0-3"):
+            job = open_logs(key, previous=True)
+            chosen = job.choose()
+            job.keep(job.fetch_all())
+            assert chosen == job.choose()
 
 
 def test_following_fetches_history_only_where_a_task_has_changed(world, sent):

@@ -44,6 +44,8 @@ class TaskTable(dict[str, Task]):
 
     def narrow(self, wanted: Mapping[str, set[Any]]) -> Iterable[Task]:
         """Return the tasks among which a query's matches are."""
+        if "taskIds" in wanted:
+            return [self[name] for name in wanted["taskIds"] if name in self]
         only_active = "statuses" in wanted and wanted["statuses"].isdisjoint(TERMINAL)
         if not only_active and "jobKeys" not in wanted:
             return self.values()

@@ -34,6 +34,7 @@ from .updates import GOING, summaries
 PAUSE = 1.0  # seconds between two requests for news
 BRIEF = 60_000  # milliseconds: a retry that is killed this early may not have crashed yet
 CRASHES = ("FAILED", "FINISHED")  # of a service, which must not end
+MOST_ADDED = 4000  # instances that one update can add: the default of -max_tasks_per_job
 
 
 def describe(task: Task) -> str:
@@ -143,7 +144,10 @@ class Job:
         self.code, self.several = 0, False
         self.note: Callable[[int, str], None] = lambda instance, text: tell(make_safe(f"Instance {instance}: {text}"))
         self.update = self.fetch_update() if self.options.follow else []
-        self.keep(self.fetch_all() if self.options.previous or self.options.follow else self.fetch_newest())
+        if self.options.previous:
+            self.keep(self.fetch_previous())
+        else:
+            self.keep(self.fetch_all() if self.options.follow else self.fetch_newest())
 
     def keep(self, tasks: list[Task]) -> None:
         self.tasks = {id_of(task): task for task in sorted(tasks, key=created)}
@@ -171,6 +175,34 @@ class Job:
             return self.fetch_all()  # only the ended tasks tell which instances the job has
         shown = {*(self.command.instances or map(instance_of, active))}
         return self.fetch_again(active, shown - {instance_of(task) for task in active if has_started(task)})
+
+    def fetch_ancestors(self, tasks: list[Task]) -> list[Task]:
+        """Return the tasks that these have replaced after a crash or a restart. The scheduler may have forgotten some."""
+        names = [task["ancestorId"] for task in tasks if task.get("ancestorId")]
+        return self.command.tasks(taskIds=names) if names else []  # none would mean all
+
+    def fetch_removed(self, active: set[int]) -> set[int]:
+        """Return the instances without an active task that --previous may show."""
+        if self.command.instances:
+            return {*self.command.instances} - active
+        absent = sorted({*range(max(active) + 1 + MOST_ADDED)} - active)  # a query cannot exclude instances
+        return {*map(instance_of, self.command.tasks(instanceIds=absent, statuses=["FAILED"]))}
+
+    def fetch_previous(self) -> list[Task]:
+        """Return the tasks that find_previous needs. A task of an update names no ancestor, so only the instance's history has its predecessor."""
+        active = self.fetch_active()
+        if not any(map(is_service, active)):
+            return self.fetch_all()
+        ended: list[Task] = []
+        searching = active
+        while found := self.fetch_ancestors(searching):
+            ended += found
+            searching = [task for task in found if not has_started(task)]
+        started = [*filter(has_started, ended)]
+        ended += self.fetch_ancestors([task for task in started if task["status"] == "KILLED"])  # for was_cut_short
+        instances = {*map(instance_of, active)}
+        unknown = instances - {*map(instance_of, started)}
+        return self.fetch_again(active + ended, unknown | self.fetch_removed(instances))
 
     def refresh(self) -> None:
         """Ask for ended tasks only where one may have ended since the last look."""
