@@ -12,6 +12,6 @@
   loop: "{{ ansible_facts[_common_fact].daemons | dict2items }}"
   loop_control: {label: "{{ item.key }}"}
   when:
-    - item.value.active and not _common_restart
+    - item.value.active
     # In check mode nothing was written, and what would have been still differs.
     - item.value.unread | length > 0 or (ansible_check_mode and item.value.differs.values() | difference(['owner', 'mode']) | length > 0)
