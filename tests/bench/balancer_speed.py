@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the load balancer costs: requests per second beside a minimal HAProxy, the delay of a new instance, and the start of the watcher.
+"""What the load balancer costs: requests per second beside a hand-written HAProxy, the delay of a new instance, and the start of the watcher.
 
     python tests/bench/balancer_speed.py [SECONDS OF EACH RUN OF wrk]
 
@@ -17,29 +17,57 @@ import sys
 import tempfile
 import time
 from pathlib import Path
+from typing import NamedTuple
 
 ROOT = Path(__file__).parents[2]
 sys.path[:0] = [str(ROOT / "tests/support"), str(ROOT / "collections")]
 
+from _computer import read_processor_time, write_certificate
+from _page import format_table, write_section
 from balancer import HAPROXY, Balancer, free_port, request, until
-from bench._page import format_table, write_section
 
 DEFAULTS = "defaults\n mode http\n timeout connect 2s\n timeout client 60s\n timeout server 60s\n"
 STATIC = "global\n nbthread 1\n" + DEFAULTS + "frontend static\n bind 127.0.0.1:{}\n http-request return status 200\n"
-MINIMAL = DEFAULTS + "listen web\n bind 127.0.0.1:{}\n server one 127.0.0.1:{}\n"
-# Whether the balancer writes its access log to a file, and further lines of the minimal configuration.
-CASES = {
-    "both with access log": (True, " log stdout local0\n option httplog\n"),
-    "both without access log": (False, ""),
-    "only ours with access log": (True, ""),
-}
+# The same retries, headers and log as the role's configuration. It has no routes, no guards and no watcher.
+BY_HAND = """
+listen web
+ bind 127.0.0.1:{port}
+ bind 127.0.0.1:{https_port} ssl crt {certificate} alpn h2,http/1.1
+ log stdout local0
+ log-format '%ci:%cp [%tr] %ft %b/%s %TR/%Tw/%Tc/%Tr/%Ta %ST %B %CC %CS %tsc %ac/%fc/%bc/%sc/%rc %sq/%bq "%HM %HPO %HV"'
+ retries 3
+ option redispatch 1
+ retry-on conn-failure empty-response
+ http-request disable-l7-retry unless {{ method GET HEAD OPTIONS }}
+ http-request del-header X-Forwarded-For
+ option forwardfor
+ http-request set-header X-Real-IP %[src]
+ http-request set-header X-Forwarded-Proto %[ssl_fc,iif(https,http)]
+ {connections}
+ server one 127.0.0.1:{backend} check
+"""
+HEAD = ("Route", "Client", "Requests a second", "÷ hand-written", "Processor time of a request ÷ hand-written")
 SECTION = """{table}
 
-Each rate is the median of five runs of `wrk` against a static backend. The runs alternate with those of a minimal HAProxy configuration.
-Most of the difference is the copy that HAProxy keeps of each request, so that it can repeat the request.
+The watcher has added the instance to the running HAProxy, and no reload has followed. The instance returns a fixed response.
+The hand-written HAProxy has the same retries, headers and access log, and treats connections in the same way. It has one fixed server, and no routes or guards.
+`wrk` sends requests over 32 connections, to the two balancers in turn. Each figure is the median of {rounds} such pairs.
+
+{others}
 """
-# The minimal configuration reuses its connections too.
-ROUTES = {"shop.example.org": {"job": "www/prod/shop", "keepalive": True}, "new.example.org": "www/prod/new"}
+ROUNDS = 9
+ROUTES = {
+    "default.example.org": "www/prod/shop",
+    "keepalive.example.org": {"job": "www/prod/kept", "keepalive": True},
+    "new.example.org": "www/prod/new",
+}
+# Route -> its title, and the line of the hand-written configuration.
+CASES = {"default": ("default", "option http-server-close"), "keepalive": ("`keepalive: true`", "")}
+
+
+class Load(NamedTuple):
+    rate: float  # requests a second
+    processor: float  # HAProxy's seconds for a request
 
 
 def start_haproxy(balancer: Balancer, name: str, config: str, port: int) -> None:
@@ -48,23 +76,42 @@ def start_haproxy(balancer: Balancer, name: str, config: str, port: int) -> None
     until(f"{name} answers", lambda: request(port)[0] == 200)
 
 
-def measure_rate(port: int, seconds: str) -> float:
-    command = ["wrk", "-t1", "-c32", f"-d{seconds}s", "-H", "Host: shop.example.org", f"http://127.0.0.1:{port}/"]
+def measure_load(url: str, route: str, pid: int, seconds: str) -> Load:
+    command = ["wrk", "-t1", "-c32", f"-d{seconds}s", "--timeout=30s", "-H", f"Host: {route}.example.org", url]
+    before = read_processor_time(pid)
     output = subprocess.run(command, check=True, capture_output=True, text=True).stdout
-    if "Non-2xx" in output or "Socket errors" in output:
-        sys.exit(f"Requests failed:\n{output}")
-    return float(re.findall(r"Requests/sec:\s*(\S+)", output)[0])
+    used = read_processor_time(pid) - before
+    requests = int(re.findall(r"(\d+) requests in", output)[0])
+    if not requests or "Non-2xx" in output or "Socket errors" in output:
+        sys.exit(f"Requests failed, or the computer is too busy:\n{output}")
+    return Load(float(re.findall(r"Requests/sec:\s*(\S+)", output)[0]), used / requests)
 
 
-def compare_rates(balancer: Balancer, backend: int, seconds: str, case: str) -> tuple[str, str, str]:
-    port, (access_log, lines) = free_port(), CASES[case]
-    start_haproxy(balancer, "minimal", MINIMAL.format(port, backend) + lines, port)
-    balancer.configure(ROUTES, access_log=access_log)
-    balancer.reload()
-    runs = [(measure_rate(balancer.port, seconds), measure_rate(port, seconds)) for _run in range(5)]
-    ours, minimal = (statistics.median(rates) for rates in zip(*runs, strict=True))
-    balancer.end("minimal")
-    return f"Requests per second, {case}", f"{ours:,.0f}, against {minimal:,.0f}: {ours / minimal:.2f}", "0.95"
+def compare_loads(ours: tuple[str, int], theirs: tuple[str, int], route: str, seconds: str) -> list[str]:
+    """Return the figures of a row. ours and theirs: the URL and the process of each HAProxy."""
+    pairs = [[measure_load(url, route, pid, seconds) for url, pid in (ours, theirs)] for _round in range(ROUNDS)]
+    return [
+        f"{statistics.median(own.rate for own, _other in pairs):,.0f}",
+        f"{statistics.median(own.rate / other.rate for own, other in pairs):.2f}",
+        f"{statistics.median(own.processor / other.processor for own, other in pairs):.2f}",
+    ]
+
+
+def compare_route(balancer: Balancer, backend: int, route: str, seconds: str) -> list[list[str]]:
+    (title, connections), port, https_port = CASES[route], free_port(), free_port()
+    values = {"port": port, "https_port": https_port, "backend": backend, "connections": connections}
+    config = DEFAULTS + BY_HAND.format(certificate=balancer.base / "settings/_.pem", **values)
+    start_haproxy(balancer, "by-hand", config, port)
+    until("the instance gets requests", lambda: request(balancer.port, Host=f"{route}.example.org")[0] == 200)
+    master = balancer.processes["haproxy"].pid
+    [worker] = map(int, Path(f"/proc/{master}/task/{master}/children").read_text().split())
+    rows = []
+    for scheme, own, other in (("https", balancer.https_port, https_port), ("http", balancer.port, port)):
+        ours, theirs = (f"{scheme}://127.0.0.1:{number}/" for number in (own, other))
+        figures = compare_loads((ours, worker), (theirs, balancer.processes["by-hand"].pid), route, seconds)
+        rows.append([title, scheme.upper(), *figures])
+    balancer.end("by-hand")
+    return rows
 
 
 def measure_delay(balancer: Balancer, pause: float) -> float:
@@ -83,7 +130,7 @@ def measure_delay(balancer: Balancer, pause: float) -> float:
     return delay
 
 
-def measure_start(balancer: Balancer) -> tuple[str, str, str]:
+def measure_start(balancer: Balancer) -> str:
     """HAProxy starts without instances, so the watcher has to add all of them. Each has its own loopback address, and refuses connections."""
     balancer.end("watcher")
     balancer.configure({f"shop{number}.example.org": f"www/prod/shop{number}" for number in range(200)})
@@ -98,23 +145,32 @@ def measure_start(balancer: Balancer) -> tuple[str, str, str]:
         until("the watcher is ready", balancer.is_ready)
         seconds, process = time.monotonic() - start, Path(f"/proc/{balancer.processes['watcher'].pid}")
         memory = int(re.findall(r"VmHWM:\s*(\d+)", (process / "status").read_text())[0]) / 1024
-        title = f"Start of the watcher, with 200 routes and {len(balancer.servers()):,} instances"
-        return title, f"{seconds:.1f} s, {memory:.0f} MB", "5 s, 100 MB"
+        instances = len(balancer.servers())
+    return (
+        f"With 200 routes and {instances:,} instances, the watcher starts in {seconds:.1f} s and takes {memory:.0f} MB."
+    )
 
 
-def main(seconds: str = "5") -> None:
+def main(seconds: str = "2") -> None:
     with tempfile.TemporaryDirectory() as directory, contextlib.closing(Balancer(Path(directory))) as balancer:
         backend = free_port()
         start_haproxy(balancer, "static", STATIC.format(backend), backend)
         balancer.start_zookeeper()
-        balancer.announce("www/prod/shop", backend)
-        balancer.configure(ROUTES)
+        write_certificate(balancer.base / "settings/_.pem")
+        certificates = [{"name": "*", "path": balancer.base / "settings/_.pem"}]
+        balancer.configure(ROUTES, certificates=certificates, redirect=False)
         balancer.start_haproxy()
         balancer.start_watcher()
-        rows = [compare_rates(balancer, backend, seconds, case) for case in CASES]
+        until("the watcher is ready", balancer.is_ready)
+        nodes = [balancer.announce(job, backend) for job in ("www/prod/shop", "www/prod/kept")]
+        rows = [row for route in CASES for row in compare_route(balancer, backend, route, seconds)]
+        for node in nodes:
+            balancer.zk.delete(node)
         delay = max(measure_delay(balancer, 1 + run / 10) for run in range(5))
-        rows += [("First request to a new instance, worst of five", f"{delay:.2f} s", "1 s"), measure_start(balancer)]
-    write_section("Load balancer", __file__, SECTION.format(table=format_table(("What", "Figure", "Goal"), rows)))
+        others = f"A new instance gets its first request {delay:.2f} s after it answers, in the worst of five cases.\n{measure_start(balancer)}"
+    write_section(
+        "Load balancer", __file__, SECTION.format(table=format_table(HEAD, rows), rounds=ROUNDS, others=others)
+    )
 
 
 if __name__ == "__main__":

@@ -27,7 +27,7 @@ from pathlib import Path
 ROOT = Path(__file__).parents[2]
 sys.path.insert(0, str(ROOT / "tests"))
 
-from bench._page import format_table, write_section
+from _page import format_table, write_section
 from doubles.cloudstack import Double
 
 BENCH = ROOT / ".cache" / "bench"
@@ -184,7 +184,7 @@ def show(name: str, machines: int, found: dict, reference: dict | None = None) -
 def main() -> None:
     collections = other_plugin()
     print("Seconds, processor seconds and MiB, each with its ratio to a bare plugin, and API calls")
-    for machines in [int(argument) for argument in sys.argv[1:]] or [100, 1000, 10000]:
+    for machines in [int(argument) for argument in sys.argv[1:]] or [1000]:
         with tempfile.TemporaryDirectory() as directory:
             rows = compare(machines, collections, Path(directory))
     table = format_table(("`ansible-inventory`", "Seconds", "MiB", "API calls"), rows)

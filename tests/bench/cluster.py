@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How long a cluster takes to deploy, to look at and to grow, beside a shell provisioner and beside empty tasks.
+"""How long a cluster with `tls` takes to deploy, to look at and to grow, beside a shell provisioner and beside empty tasks.
 
-    python tests/bench/cluster.py [--runs 3] [--agents 4 8 16]
+    python tests/bench/cluster.py [--runs 1] [--repeats 5] [--agents 4 8] [--without-up]
 
 Makes a set of machines of its own on this computer (`bench`), and writes a section of docs/performance.md.
 Ratios hold on other computers, seconds do not: compare figures of one run.
@@ -13,19 +13,17 @@ import argparse
 import json
 import os
 import re
+import resource
 import statistics
 import subprocess
-import sys
 import tempfile
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from pathlib import Path
 from typing import NamedTuple
 
 import yaml
-
-sys.path.insert(0, str(Path(__file__).parents[1] / "support"))
-from bench._page import format_table, write_section
+from _page import format_table, write_section
 
 ROOT = Path(__file__).parents[2]
 CLUSTER = "bench"
@@ -39,12 +37,33 @@ MACHINES = {
     "aurora-scheduler": "aurora_scheduler",
     "devtools1": "devtools",
 }
+PACKAGES = ROOT / ".cache/packages"
+JOB_FILE = """
+sleep = Process(name='sleep', cmdline='sleep 600')
+task = SequentialTask(processes=[sleep], resources=Resources(cpu=0.01, ram=8*MB, disk=8*MB))
+jobs = [Service(cluster='example', role='www-data', environment='prod', name='timed', task=task)]
+"""
+# Prints two times in milliseconds, and the job.
+TIMED_JOB = f"""set -e
+cat >/root/timed.aurora <<'END'{JOB_FILE}END
+key=example/www-data/prod/timed
+date +%s%3N; aurora job list example >/dev/null
+date +%s%3N; aurora job create --wait-until=RUNNING $key /root/timed.aurora >/dev/null
+aurora job status --write-json $key
+aurora job killall $key >/dev/null
+"""
 SECTION = """{table}
 
-- **Shell provisioner**: `tests/bench/provision.sh`, run on the same six machines one after another, as Vagrant does. It installs the same packages.
+- The cluster has `tls` and the embedded scheduler. Packages come from a cache on the same computer.
+- **Shell provisioner**: `tests/bench/provision.sh`, run on the same six machines one after another, as Vagrant does. It gets the list of the packages that the first
+  deployment installed, and the measurement fails if a machine ends with other packages. It sets up no passwords and no TLS.
 - **Empty tasks**: a playbook that asks each machine as often as the run without changes does, and does nothing else. No playbook can be faster.
-- Packages come from a cache on the same computer in all of them.
+- **To RUNNING**: from the start of the client to the scheduler's record of that state. `aurora job list` shows what the client's start and one call take.
+- **`make up`** creates the machines, deploys a cluster without `tls` and with a balancer, and runs Hello World. The packages and the machines' image exist already.
 """
+
+
+Row = tuple[str, str, str]  # what, figure, ratio
 
 
 class Run(NamedTuple):
@@ -53,6 +72,32 @@ class Run(NamedTuple):
     seconds: float
     steps: int
     trips: float
+    processor: float  # seconds of the controller
+
+
+def read_processor_time() -> float:
+    used = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return used.ru_utime + used.ru_stime
+
+
+def run_script(machine: str, script: str, *arguments: str) -> str:
+    command = ["ssh", "-F", str(STATE / "ssh_config"), machine, "bash", "-s", *arguments]
+    done = subprocess.run(command, input=script, capture_output=True, text=True, check=False)
+    if done.returncode:
+        raise SystemExit(f"{machine}: {done.stderr[-2000:]}")
+    return done.stdout
+
+
+def list_packages() -> dict[str, set[str]]:
+    return {name: {*run_script(name, "dpkg-query --show --showformat '${Package} '").split()} for name in MACHINES}
+
+
+def time_job() -> tuple[float, float]:
+    """Return the seconds from `job create` to RUNNING, and those of `job list`. All machines have this computer's clock."""
+    listed, created, status = run_script("devtools1", TIMED_JOB).split("\n", 2)
+    [task] = json.loads(status)[0]["active"]
+    [running] = [event["timestamp"] for event in task["taskEvents"] if event["status"] == "RUNNING"]
+    return (running - int(created)) / 1000, (int(created) - int(listed)) / 1000
 
 
 class Bench:
@@ -64,6 +109,7 @@ class Bench:
         del inventory["aurora_cluster"]["children"]["cluster_balancer"]
         inventory["all"]["vars"] |= yaml.safe_load((LOCAL.parent / "group_vars/all/cluster.yml").read_text())
         inventory["all"]["vars"]["aurora_cluster_packages"] = {"directory": str(ROOT / ".cache/packages")}
+        inventory["all"]["vars"]["aurora_cluster_security"] = "tls"
         self.base = directory / "local.yml"
         self.base.write_text(yaml.safe_dump(inventory))
         self.directory, self.inventories = directory, [self.base]
@@ -82,7 +128,7 @@ class Bench:
     def play(self, *playbooks: str | Path) -> Run:
         self.calls.write_text("")
         inventories = [word for path in self.inventories for word in ("-i", str(path))]
-        began = time.monotonic()
+        began, used = time.monotonic(), read_processor_time()
         done = subprocess.run(
             ["ansible-playbook", *inventories, *map(str, playbooks)],
             cwd=ROOT,
@@ -96,27 +142,39 @@ class Bench:
             raise SystemExit(done.stdout[-5000:] + done.stderr[-2000:])
         machines = len(re.findall(r"^\S+ +: ok=", done.stdout, re.MULTILINE))
         steps = len(re.findall(r"^(?:PLAY|TASK) \[", done.stdout, re.MULTILINE))
-        return Run(seconds, steps, len(self.calls.read_text()) / machines)
+        return Run(seconds, steps, len(self.calls.read_text()) / machines, read_processor_time() - used)
 
-    def machines(self) -> None:
-        """Six new machines, with nothing on them."""
+    def machines(self) -> float:
+        """Make six new machines, with nothing on them. Return the seconds that this takes."""
         self.play("playbooks/destroy.yml")
-        self.play("playbooks/provision.yml")
+        return self.play("playbooks/provision.yml").seconds
 
-    def shell(self) -> float:
-        """Seconds that the shell provisioner takes for all machines."""
+    def shell(self, packages: dict[str, set[str]]) -> float:
+        """Seconds that the shell provisioner takes to give each machine its role and its packages."""
+        before = list_packages()
         began = time.monotonic()
-        config = ["-F", str(STATE / "ssh_config")]
         names = re.findall(r"^Host (\S+)\n\s+HostName (\S+)", (STATE / "ssh_config").read_text(), re.MULTILINE)
         hosts = "".join(f"{address} {name}\n" for name, address in names)
+        files = {path.name.partition("_")[0]: path for path in PACKAGES.glob("*.deb")}
         for name, role in MACHINES.items():
-            script = (ROOT / "tests/bench/provision.sh").read_bytes()
-            for command, given in (
-                (["scp", "-q", *config, "-r", str(ROOT / ".cache/packages"), f"{name}:/root/packages"], b""),
-                (["ssh", *config, name, "cat >>/etc/hosts"], hosts.encode()),
-                (["ssh", *config, name, "bash", "-s", role], script),
-            ):
-                subprocess.run(command, input=given, capture_output=True, check=True)
+            added = sorted(packages[name] - before[name])
+            if ours := [files[package] for package in added if package in files]:
+                subprocess.run(["scp", "-q", "-F", STATE / "ssh_config", *ours, f"{name}:/tmp"], check=True)
+            wanted = [f"/tmp/{files[package].name}" if package in files else package for package in added]
+            run_script(
+                name, f"echo '{hosts}' >>/etc/hosts\n{(ROOT / 'tests/bench/provision.sh').read_text()}", role, *wanted
+            )
+        seconds = time.monotonic() - began
+        if differing := {
+            name: found ^ packages[name] for name, found in list_packages().items() if found != packages[name]
+        }:
+            raise SystemExit(f"Only one of the two provisioners installed these packages: {differing}")
+        return seconds
+
+    def make_up(self) -> float:
+        self.play("playbooks/destroy.yml")
+        began = time.monotonic()
+        subprocess.run(["make", "up", f"CLUSTER={CLUSTER}"], cwd=ROOT, stdout=subprocess.DEVNULL, check=True)
         return time.monotonic() - began
 
     def empty(self, tasks: int) -> Run:
@@ -144,49 +202,78 @@ def spread(values: Iterable[float]) -> str:
     return f" ({found[0]:.1f}-{found[-1]:.1f})" if len(found) > 1 else ""
 
 
-def middle(measure: Callable[[], Run], runs: int) -> tuple[Run, str]:
-    """Repeat a run; return the middle one and "12.3 s (11.9-12.8)"."""
-    found = sorted(measure() for _number in range(runs))
+def pick_middle(runs: Iterable[Run]) -> tuple[Run, str]:
+    """Return the middle run and "12.3 s (11.9-12.8)"."""
+    found = sorted(runs)
     chosen = found[len(found) // 2]
     return chosen, f"{chosen.seconds:.1f} s{spread(run.seconds for run in found)}"
 
 
-def measure(bench: Bench, runs: int, counts: list[int]) -> list[tuple[str, str, str]]:
-    """Return rows of the table: what, figure, ratio."""
-    firsts, shells = [], []
-    for _number in range(runs):
-        bench.machines()
-        shells.append(bench.shell())
-        bench.machines()
-        firsts.append(bench.play("site.yml"))
-    first, shell = statistics.median(run.seconds for run in firsts), statistics.median(shells)
-    same, said_same = middle(lambda: bench.play("site.yml"), 5)
-    check, said_check = middle(lambda: bench.play("site.yml", "--check"), 3)
-    empty, said_empty = middle(lambda: bench.empty(round(same.trips)), 3)
-    rows = [
-        ("First deployment, six machines", f"{first:.0f} s{spread(run.seconds for run in firsts)}", ""),
-        (
-            "Shell provisioner, the same machines",
-            f"{shell:.0f} s{spread(shells)}",
-            f"first deployment / this: {first / shell:.2f}",
-        ),
-        ("Run without changes", said_same, f"/ first deployment: {same.seconds / first:.2f}"),
-        ("`--check` without changes", said_check, f"/ first deployment: {check.seconds / first:.2f}"),
-        ("Empty tasks", said_empty, f"run without changes / this: {same.seconds / empty.seconds:.2f}"),
-        ("Plays and tasks, first deployment / without changes", f"{firsts[-1].steps} / {same.steps}", ""),
-        (
-            "Times that a machine is asked, first deployment / without changes",
-            f"{firsts[-1].trips:.0f} / {same.trips:.0f}",
-            "",
-        ),
+def measure_unchanged(bench: Bench, repeats: int) -> list[Row]:
+    """The three kinds of run take turns, so that all meet the same load."""
+    trips = round(bench.play("site.yml").trips)
+    rounds = [
+        (bench.play("site.yml"), bench.play("site.yml", "--check"), bench.empty(trips)) for _time in range(repeats)
     ]
+    (same, said_same), (check, said_check), (empty, said_empty) = map(pick_middle, zip(*rounds, strict=True))
+    return [
+        ("Empty tasks", said_empty, ""),
+        ("Run without changes", said_same, f"÷ empty tasks: {same.seconds / empty.seconds:.2f}"),
+        (
+            "Its processor time on the controller",
+            f"{same.processor:.1f} s",
+            f"÷ empty tasks: {same.processor / empty.processor:.2f}",
+        ),
+        ("Its plays and tasks, and the times that it asks a machine", f"{same.steps} and {same.trips:.0f}", ""),
+        ("`--check` without changes", said_check, f"÷ empty tasks: {check.seconds / empty.seconds:.2f}"),
+    ]
+
+
+def measure_job(repeats: int) -> Row:
+    running, listing = map(statistics.median, zip(*(time_job() for _time in range(repeats)), strict=True))
+    return "From `aurora job create` to RUNNING", f"{running:.1f} s", f"÷ `aurora job list`: {running / listing:.1f}"
+
+
+def measure(bench: Bench, options: argparse.Namespace) -> list[Row]:
+    firsts, shells, creations = [], [], []
+    for _number in range(options.runs):
+        creations.append(bench.machines())
+        firsts.append(bench.play("site.yml"))
+    packages = list_packages()
+    rows = [
+        *measure_unchanged(bench, options.repeats),
+        measure_job(options.repeats),
+        *measure_growth(bench, options.agents),
+    ]
+    print(*rows, sep="\n", flush=True)
+    bench.play("playbooks/destroy.yml")
+    bench.inventories = [bench.base]
+    for _number in range(options.runs):
+        creations.append(bench.machines())
+        shells.append(bench.shell(packages))
+    (first, said_first), shell = pick_middle(firsts), statistics.median(shells)
+    if not options.without_up:
+        up, plain = bench.make_up(), statistics.median(creations) + shell
+        rows.append(
+            ("`make up`", f"{up:.0f} s", f"÷ creating the machines and the shell provisioner: {up / plain:.2f}")
+        )
+    return [
+        ("Shell provisioner, six machines", f"{shell:.1f} s{spread(shells)}", ""),
+        ("First deployment, the same machines", said_first, f"÷ shell provisioner: {first.seconds / shell:.2f}"),
+        ("Its plays and tasks, and the times that it asks a machine", f"{first.steps} and {first.trips:.0f}", ""),
+        *rows,
+    ]
+
+
+def measure_growth(bench: Bench, counts: list[int]) -> list[Row]:
+    rows: list[Row] = []
     before, points = 2, []
     for count in counts:
         bench.agents(count)
         bench.play("playbooks/provision.yml")
         grown = bench.play("site.yml").seconds
-        again, said = middle(lambda: bench.play("site.yml"), 3)
-        nothing, _said = middle(lambda trips=round(again.trips): bench.empty(trips), 3)
+        again, said = pick_middle(bench.play("site.yml") for _time in range(3))
+        nothing, _said = pick_middle(bench.empty(round(again.trips)) for _time in range(3))
         points.append((count, count - before, grown, again.seconds, nothing.seconds))
         rows.append(
             (
@@ -214,13 +301,15 @@ def measure(bench: Bench, runs: int, counts: list[int]) -> list[tuple[str, str, 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description="Measure a cluster on this computer.")
-    parser.add_argument("--runs", type=int, default=3, help="first deployments")
-    parser.add_argument("--agents", type=int, nargs="*", default=[4, 8, 16], help="how many agents to grow to")
+    parser.add_argument("--runs", type=int, default=1, help="first deployments")
+    parser.add_argument("--repeats", type=int, default=5, help="runs without changes, and jobs")
+    parser.add_argument("--without-up", action="store_true", help="leave out `make up`")
+    parser.add_argument("--agents", type=int, nargs="*", default=[4, 8], help="how many agents to grow to")
     arguments = parser.parse_args()
     with tempfile.TemporaryDirectory() as directory:
         bench = Bench(Path(directory))
         try:
-            rows = measure(bench, arguments.runs, arguments.agents)
+            rows = measure(bench, arguments)
         finally:
             bench.play("playbooks/destroy.yml")
     write_section("Deployment", __file__, SECTION.format(table=format_table(("What", "Figure", "Ratio"), rows)))

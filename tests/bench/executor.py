@@ -24,6 +24,8 @@ ROOT = Path(__file__).parents[2]
 AURORA = ROOT / "embedded/aurora"
 sys.path[:0] = [str(AURORA), str(AURORA / "tests")]
 
+from _computer import install_programs
+from _page import format_table, write_section
 from agent import AgentServer, assign, launch
 from aurora.executor.processes import below, tell
 from aurora.protocol import wire
@@ -35,6 +37,19 @@ TASK = {
     "processes": [{"name": "a", "cmdline": "date +%s.%N; exec sleep 600"}],
     "resources": {"cpu": 0.1, "ram": 2**25, "disk": 2**25},
 }
+RESERVED = 128  # MB, the default of Aurora's -thermos_executor_ram
+HEAD = (
+    "Executor",
+    "From its start to the task's first line",
+    "From the agent's order",
+    "Memory",
+    f"÷ the {RESERVED} MB that Aurora reserves by default",
+)
+SECTION = """{table}
+
+The executor comes from the Debian package, and a stand-in for an agent gives it a task. The memory is the executor's proportional set size, without the task and without
+Mesos' helper process. Each figure is the median of five. The role `aurora_scheduler` reserves 48 MB for this executor.
+"""
 
 
 class Figures(NamedTuple):
@@ -87,19 +102,15 @@ def median(command: list[str]) -> Figures:
 
 def main() -> None:
     with tempfile.TemporaryDirectory(prefix="aurora-bench-") as name:
-        subprocess.run([sys.executable, AURORA / "build.py", name], check=True, stdout=subprocess.DEVNULL)
-        (package,) = Path(name).glob("aurora-executor_*.deb")
-        subprocess.run(["dpkg-deb", "-x", package, name], check=True)
-        program = f"{name}/usr/share/aurora/bin/thermos_executor.pex"
-        compiler = ["/usr/bin/python3", "-P", "-m", "aurora.common.bytecode"]  # as at an installation
-        subprocess.run([*compiler, program], env={"PYTHONPATH": program}, check=True)
-        found = {"this executor": median(["/usr/bin/python3", program])}
+        program = install_programs(AURORA, Path(name)) / "usr/share/aurora/bin/thermos_executor.pex"
+        found = {"this executor": median(["/usr/bin/python3", str(program)])}
     if upstream := os.environ.get("UPSTREAM_EXECUTOR"):
         found["Apache Aurora's"] = median(shlex.split(upstream))
-    for name, one in found.items():
-        print(
-            f"{name}: {one.launched:.2f} s from LAUNCH to the first line, {one.started:.2f} s from its own start; {one.memory:.0f} MiB"
-        )
+    rows = [
+        (name, f"{one.started:.2f} s", f"{one.launched:.2f} s", f"{one.memory:.1f} MiB", f"{one.memory / RESERVED:.2f}")
+        for name, one in found.items()
+    ]
+    write_section("Executor", __file__, SECTION.format(table=format_table(HEAD, rows)))
     if upstream:
         shares = (mine / other for mine, other in zip(*found.values(), strict=True))
         print("ours / theirs: {1:.2f} of the time, {0:.2f} from the start; {2:.2f} of the memory".format(*shares))

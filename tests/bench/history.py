@@ -17,17 +17,16 @@ import ssl
 import subprocess
 import sys
 import tempfile
-import time
 import urllib.request
 from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
 
+from _computer import AURORA, install_programs, read_processor_time, write_certificate
 from _page import format_table, write_section
 
-AURORA = Path(__file__).parents[2] / "embedded/aurora"
 SIZES = (10, 1000, 10000)
-TIMES = 50
+TIMES, WITH_LOG = 50, 200
 PLAIN, WITH_TLS = "http://127.0.0.1", "https://127.0.0.2"
 LOG = "/logdata/t0/a/0/stdout?offset=0"
 LOGIN = {"principal": "bench", "secret": os.urandom(8).hex()}
@@ -57,45 +56,36 @@ class Observer(NamedTuple):
     executors: Path
 
 
-def install_observer(base: Path) -> Path:
-    subprocess.run([sys.executable, AURORA / "build.py", base], check=True, stdout=subprocess.DEVNULL)
-    (package,) = base.glob("aurora-executor_*.deb")
-    subprocess.run(["dpkg-deb", "-x", package, base], check=True)
-    return base / "usr/sbin/thermos_observer"
-
-
 def write_secrets(base: Path) -> dict[str, str]:
     """Return the environment that an observer has with `tls`."""
-    key, certificate = base / "key.pem", base / "certificate.pem"
-    command = ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes"]
-    names = ["-subj", "/CN=observer", "-addext", "subjectAltName=IP:127.0.0.2"]
-    subprocess.run([*command, *names, "-keyout", key, "-out", certificate], check=True, capture_output=True)
-    (base / "both.pem").write_text(certificate.read_text() + key.read_text())
+    write_certificate(base / "both.pem")
     (base / "logins.json").write_text(json.dumps({"credentials": [LOGIN]}))
     files = {"OBSERVER_LOGINS": f"{base}/logins.json", "OBSERVER_CERTIFICATE": f"{base}/both.pem"}
     return {**files, "OBSERVER_LOGIN_IP": "127.0.0.2"}
 
 
-def write_sandboxes(executors: Path, size: int) -> None:
+def write_sandboxes(executors: Path, names: list[str]) -> None:
+    """Write a sandbox for each task id. The first ones have a log."""
     runs = [{"state": "SUCCESS", "code": 0, "pid": 1, "started": 1, "ended": 2}]
     task = {"job": "www-data/prod/hello", "user": "www-data", "state": "SUCCESS", "ports": {}}
     process = {"name": "a", "cmdline": "true", "state": "SUCCESS", "runs": runs}
-    for number in range(size):
-        checkpoints = executors / f"thermos-t{number}/runs/r/checkpoints"
+    for number, name in enumerate(names):
+        checkpoints = executors / f"thermos-{name}/runs/r/checkpoints"
         checkpoints.mkdir(parents=True)
         (checkpoints / "alive").touch()
-        own = {"taskId": f"t{number}", "started": number + 1, "processes": [process]}
+        own = {"taskId": name, "started": number + 1, "processes": [process]}
         (checkpoints / "task.json").write_text(json.dumps({**task, **own}))
-    logs = executors / "thermos-t0/runs/r/sandbox/.logs/a/0"
-    logs.mkdir(parents=True)
-    (logs / "stdout").write_text("hello\n")
+    for name in names[:WITH_LOG]:
+        logs = executors / f"thermos-{name}/runs/r/sandbox/.logs/a/0"
+        logs.mkdir(parents=True)
+        (logs / "stdout").write_text("hello\n")
     os.utime(executors, (1, 1))
 
 
 @contextlib.contextmanager
-def run_observer(program: Path, root: Path, size: int, environment: dict[str, str]) -> Iterator[Observer]:
+def run_observer(program: Path, root: Path, names: list[str], environment: dict[str, str]) -> Iterator[Observer]:
     executors = root / "slaves/s/frameworks/f/executors"
-    write_sandboxes(executors, size)
+    write_sandboxes(executors, names)
     with socket.create_server(("127.0.0.1", 0)) as free:
         port = free.getsockname()[1]
     command = [str(program), f"--mesos-root={root}", "--ip=127.0.0.1", f"--port={port}"]
@@ -103,13 +93,9 @@ def run_observer(program: Path, root: Path, size: int, environment: dict[str, st
         try:
             if not any("also listening" in line for line in process.stderr or ()):
                 sys.exit(f"{program} did not start")
-            yield Observer(size, process.pid, port, executors)
+            yield Observer(len(names), process.pid, port, executors)
         finally:
             process.terminate()
-
-
-def read_processor_time(pid: int) -> float:
-    return time.clock_gettime((~pid << 3) | 2)  # how Linux numbers the clock of another process
 
 
 def measure(opener: urllib.request.OpenerDirector, observer: Observer, row: Row) -> float:
@@ -132,12 +118,15 @@ def measure_row(opener: urllib.request.OpenerDirector, observers: list[Observer]
 def main() -> None:
     with tempfile.TemporaryDirectory(prefix="aurora-bench-") as name, contextlib.ExitStack() as stack:
         base = Path(name)
-        program, environment = install_observer(base), write_secrets(base)
-        trust = urllib.request.HTTPSHandler(context=ssl.create_default_context(cafile=base / "certificate.pem"))
+        program, environment = install_programs(AURORA, base) / "usr/sbin/thermos_observer", write_secrets(base)
+        trust = urllib.request.HTTPSHandler(context=ssl.create_default_context(cafile=base / "both.pem"))
         opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), trust)
         login = base64.b64encode("{principal}:{secret}".format_map(LOGIN).encode()).decode()
         opener.addheaders = [("Authorization", f"Basic {login}")]
-        observers = [stack.enter_context(run_observer(program, base / str(size), size, environment)) for size in SIZES]
+        names = [f"t{number}" for number in range(max(SIZES))]
+        observers = [
+            stack.enter_context(run_observer(program, base / str(size), names[:size], environment)) for size in SIZES
+        ]
         for observer in observers:
             measure(opener, observer, ROWS[-1])  # waits until the observer has read each sandbox once
         start = [f"{read_processor_time(observer.pid):.1f} s with {observer.size:,}" for observer in observers]

@@ -1,38 +1,33 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# A plain provisioner, as people write them for Vagrant: run on each machine in turn, with the machine's role. It is what
+# A plain provisioner, as people write them for Vagrant: run on each machine in turn, with the machine's role and packages. It is what
 # tests/bench/cluster.py puts the playbooks beside.
 set -euo pipefail
 export DEBIAN_FRONTEND=noninteractive
-packages=/root/packages
-apt_install() { apt-get install --yes --quiet --no-install-recommends "$@" >/dev/null; }
 
 apt-get update --quiet >/dev/null
+apt-get install --yes --quiet --no-install-recommends "${@:2}" </dev/null >/dev/null
 case $1 in
   zookeeper)
-    apt_install zookeeperd
-    systemctl enable --now zookeeper
+    systemd-run --quiet --unit=zookeeper java -Dzookeeper.admin.enableServer=false -cp /usr/share/java/zookeeper.jar \
+      org.apache.zookeeper.server.ZooKeeperServerMain 2181 /var/lib/zookeeper
     ;;
   mesos_master)
-    apt_install "$packages"/mesos_*.deb
     printf '%s\n' MESOS_WORK_DIR=/var/lib/mesos/master MESOS_ZK=zk://zookeeper1:2181/mesos MESOS_QUORUM=1 "MESOS_HOSTNAME=$(hostname)" >/etc/default/mesos-master
     systemctl enable --now mesos-master
     ;;
   mesos_slave)
-    apt_install "$packages"/mesos_*.deb "$packages"/aurora-executor_*.deb
     printf '%s\n' MESOS_WORK_DIR=/var/lib/mesos MESOS_MASTER=zk://zookeeper1:2181/mesos "MESOS_HOSTNAME=$(hostname)" MESOS_LAUNCHER=posix \
       MESOS_SYSTEMD_ENABLE_SUPPORT=false 'MESOS_RESOURCES=cpus:1;mem:768;disk:4096' >/etc/default/mesos-agent
     systemctl enable --now mesos-agent thermos
     ;;
   aurora_scheduler)
-    apt_install "$packages"/mesos_*.deb "$packages"/aurora-scheduler_*.deb
     sed -i 's/localhost:2181/zookeeper1:2181/' /etc/default/aurora-scheduler
     install --directory --owner=aurora /var/lib/aurora/scheduler/db
     runuser -u aurora -- mesos-log initialize --path=/var/lib/aurora/scheduler/db
     systemctl enable --now aurora-scheduler
     ;;
   devtools)
-    apt_install "$packages"/aurora-tools_*.deb
     sed -i 's/"localhost"/"zookeeper1"/' /etc/aurora/clusters.json
     until aurora job list example >/dev/null 2>&1; do sleep 1; done
     ;;

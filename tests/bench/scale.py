@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """How the controller's work grows with the number of agents, up to thousands, on one computer.
 
-    python tests/bench/scale.py [--agents 100 1000] [--answers DIRECTORY]
+    python tests/bench/scale.py [--agents 60 400] [--answers DIRECTORY]
 
 Deploys a small cluster of its own (`bench-scale`), keeps what its machines answer, and runs the playbooks again with many more agents, which
 answer as its own did (ssh/answers.py). So all that the controller does is real: its processes, templates and module payloads. What a machine does
@@ -16,14 +16,12 @@ import json
 import os
 import re
 import subprocess
-import sys
 import tempfile
 import time
 from pathlib import Path
 from typing import Any, NamedTuple
 
-sys.path.insert(0, str(Path(__file__).parents[1] / "support"))
-from bench._page import format_table, write_section
+from _page import format_table, write_section
 
 ROOT = Path(__file__).parents[2]
 CLUSTER = "bench-scale"
@@ -38,7 +36,8 @@ PING = [{"hosts": "aurora_cluster", "gather_facts": False, "tasks": [{"ansible.b
 SETTINGS = {"aurora_cluster_packages": {"directory": str(ROOT / ".cache/packages")}}
 
 MANY = """
-A few machines answer for many, so these figures show only what agents cost the controller.
+A few machines answer for many, so these figures show only what agents cost the controller. The cluster has no `tls`, which adds to the cost of each agent.
+The measurement is long, so only `make bench BENCH=scale` runs it.
 
 {growth}
 
@@ -230,8 +229,8 @@ def report(simulation: Simulation, agents: tuple[int, int], most: int) -> str:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description="Measure how the controller's work grows with the number of agents.")
-    parser.add_argument("--agents", type=int, nargs=2, default=[100, 1000], help="from how many agents to how many")
-    parser.add_argument("--most", type=int, default=5000, help="how many agents one run without changes has")
+    parser.add_argument("--agents", type=int, nargs=2, default=[60, 400], help="from how many agents to how many")
+    parser.add_argument("--most", type=int, default=1000, help="how many agents one run without changes has")
     parser.add_argument("--only", type=int, nargs="*", help="numbers of operations; nothing is written then")
     parser.add_argument("--answers", type=Path, help="where answers are kept for the next time, or are already")
     arguments = parser.parse_args()
