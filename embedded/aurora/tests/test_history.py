@@ -268,10 +268,12 @@ def test_following_sees_an_instance_that_an_update_added_and_removed_between_two
     assert "FAILED" in [task["status"] for task in job.tasks.values() if command.instance_of(task) == 2]
 
 
-def test_brief_status_fetches_only_active_and_failed_tasks(run, world, sent):
+def test_brief_status_fetches_only_active_and_failed_tasks(run, world, sent, monkeypatch):
     end_instance(world.scheduler, 7)
+    looked_at = note_calls(monkeypatch, tasks, "job_of")
     rows = [line.split() for line in ok(run("job", "status", "--brief", KEY)).splitlines()[1:]]
     assert ([row[5] for row in rows], len(sent)) == (["0"] * 7 + ["1"] + ["0"] * 92, 100 + 1)
+    assert len(looked_at) < 300  # the scheduler has not gone through the killed tasks
 
 
 def test_scheduler_does_not_go_through_the_history_of_other_jobs(run, world, sent, monkeypatch):

@@ -17,6 +17,7 @@ class TaskTable(dict[str, Task]):
         super().__init__()
         self.by_job: dict[str, dict[str, Task]] = {}
         self.active_by_job: dict[str, dict[str, Task]] = {}
+        self.failed_by_job: dict[str, dict[str, Task]] = {}  # for `job status --brief`, which counts them
         self.add(tasks or {})
 
     def __setitem__(self, name: str, task: Task) -> None:
@@ -27,10 +28,14 @@ class TaskTable(dict[str, Task]):
             discard_task(self.active_by_job, path, name)
         else:
             self.active_by_job.setdefault(path, {})[name] = task
+        if task["status"] == "FAILED":
+            self.failed_by_job.setdefault(path, {})[name] = task
+        else:
+            discard_task(self.failed_by_job, path, name)
 
     def __delitem__(self, name: str) -> None:
         path = path_of(job_of(super().pop(name)))
-        for index in (self.by_job, self.active_by_job):
+        for index in (self.by_job, self.active_by_job, self.failed_by_job):
             discard_task(index, path, name)
 
     def add(self, tasks: Mapping[str, Task]) -> None:
@@ -46,10 +51,14 @@ class TaskTable(dict[str, Task]):
         """Return the tasks among which a query's matches are."""
         if "taskIds" in wanted:
             return [self[name] for name in wanted["taskIds"] if name in self]
-        only_active = "statuses" in wanted and wanted["statuses"].isdisjoint(TERMINAL)
-        if not only_active and "jobKeys" not in wanted:
+        if wanted.get("statuses") == {"FAILED"}:
+            index = self.failed_by_job
+        elif "statuses" in wanted and wanted["statuses"].isdisjoint(TERMINAL):
+            index = self.active_by_job
+        elif "jobKeys" in wanted:
+            index = self.by_job
+        else:
             return self.values()
-        index = self.active_by_job if only_active else self.by_job
         return [task for path in wanted.get("jobKeys", index) for task in index.get(path, {}).values()]
 
 
