@@ -125,6 +125,6 @@ class Watch:
         return [(one, other) for one, other in pairs if one.first < other.last and other.first < one.last]
 
     def list_gaps(self) -> list[float]:
-        """Return, for each change of the leader, the seconds between the old leader's last answer and the new leader's first answer."""
+        """Return the seconds between each leader's last answer and the next leader's first answer."""
         pairs = itertools.pairwise(sorted((answered, term) for _asked, answered, term in self.answers))
         return [after - before for (before, old), (after, new) in pairs if old != new]
