@@ -12,10 +12,10 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 from urllib.parse import quote, quote_plus
 
-from ansible._internal._datatag._tags import Origin
 from ansible.errors import AnsibleError
 from ansible.parsing.vault import VaultHelper, is_encrypted_file
 from ansible_collections.aurora.cluster.plugins.module_utils._look.masked import HIDDEN, SECRET, is_secret
+from ansible_collections.aurora.cluster.plugins.plugin_utils._ansible_private import find_origin, require_origins
 
 TEXTS = ("msg", "errors", "notes", "why", "said", "lines", "away", "module_stdout", "module_stderr")
 SHORT = 6  # a shorter secret is hidden only as a whole word
@@ -30,7 +30,7 @@ def _is_vault_file(path: str) -> bool:
 
 
 def _is_from_vault(value: Any) -> bool:
-    origin = Origin.get_tag(value)
+    origin = find_origin(value)
     inline = VaultHelper.get_ciphertext(value, with_tags=False) is not None
     return inline or bool(origin and origin.path and _is_vault_file(origin.path))
 
@@ -58,6 +58,8 @@ def _list_vault_texts(
 
 def find_secrets(given: list[dict[str, str]], written: list[Any], task_vars: Mapping[str, Any]) -> set[str]:
     """Return the given values that come from a vault or look like secrets. written is the task as the user wrote it."""
+    if any(given):
+        require_origins("tell which values for job files come from a vault, and would show them in the plan")
     hostvars, sources = task_vars["hostvars"], [task_vars]
     for name in ("jobs_bind", "jobs_environment"):  # the inventory may set them for other machines only
         if name not in task_vars and any(given):

@@ -16,11 +16,7 @@ from typing import Any
 
 import yaml
 from ansible import context
-
-try:
-    from ansible._internal._datatag._tags import Origin
-except ImportError:  # an ansible-core that keeps it elsewhere: then nobody can tell
-    Origin = None
+from ansible_collections.aurora.cluster.plugins.plugin_utils._ansible_private import find_origin
 
 # Between what separates values in YAML, and in a dictionary of an INI file.
 WORD = re.compile(r"[^\s,=\[\]{}\"'#]+")
@@ -52,7 +48,7 @@ def _spelling(path: str, line: int, column: int | None, value: object) -> str | 
 def _place(value: object) -> tuple[str, int, int | None] | None:
     """Return the file, line and column that a value is from. Ansible promises nothing about what it remembers, so anything else is no answer."""
     try:
-        origin = Origin.get_tag(value)
+        origin = find_origin(value)
         path, line, column = origin.path, origin.line_num, origin.col_num
     except (AttributeError, TypeError):
         return None
@@ -82,7 +78,7 @@ def _find_unquoted(text: str) -> list[tuple[object, str]]:
 
 def _list_sources(value: object) -> list[str]:
     """Return the texts that a value without a line may come from: the arguments of -e, or a JSON file."""
-    origin = Origin.get_tag(value) if Origin else None
+    origin = find_origin(value)
     if path := getattr(origin, "path", None):
         return ["".join(linecache.getlines(str(path)))] if str(path).endswith(".json") else []
     if "'-e'" in str(getattr(origin, "description", "")):

@@ -12,8 +12,8 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.vault import VaultSecretsContext
 from ansible.playbook import Playbook
 from ansible.playbook.block import Block
-from ansible.utils.collection_loader._collection_finder import _get_collection_playbook_path
 from ansible.vars.manager import VariableManager
+from ansible_collections.aurora.cluster.plugins.plugin_utils._ansible_private import find_playbook_path
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import did_you_mean
 
 # These need no task that carries them.
@@ -30,10 +30,8 @@ def tags_of(blocks):
 
 
 @functools.cache
-def tags_of_playbook(name):
+def tags_of_playbook(path):
     """Return the tags of a playbook's plays and tasks, those of imported ones too, as --list-tags does."""
-    in_collection = _get_collection_playbook_path(name)
-    path = in_collection[1] if in_collection else os.path.abspath(name)
     loader = DataLoader()
     if vault := VaultSecretsContext.current(optional=True):  # roles of the user's own may have encrypted files
         loader.set_vault_secrets(vault.secrets)
@@ -54,7 +52,10 @@ def tag_problems(arguments=None):
     asked = {option: [str(tag) for tag in arguments.get(option) or ()] for option in ("tags", "skip_tags")}
     if all(set(tags) <= SPECIAL_TAGS for tags in asked.values()):
         return
-    there = set().union(*(tags_of_playbook(name) for name in arguments.get("args") or ())) - SPECIAL_TAGS
+    paths = [find_playbook_path(name) for name in arguments.get("args") or ()]
+    if None in paths:  # the run continues, and skips this check
+        return
+    there = set().union(*map(tags_of_playbook, paths)) - SPECIAL_TAGS
     for option, tags in asked.items():
         for tag in tags:
             likely = did_you_mean(tag, there)

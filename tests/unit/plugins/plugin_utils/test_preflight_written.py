@@ -10,6 +10,7 @@ from ansible.inventory.manager import InventoryManager
 from ansible.parsing.dataloader import DataLoader
 from ansible.vars.hostvars import HostVars
 from ansible.vars.manager import VariableManager
+from ansible_collections.aurora.cluster.plugins.plugin_utils import _ansible_private
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import roles, written
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain_hosts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import variables as preflight
@@ -163,5 +164,5 @@ def test_a_variable_of_the_user_s_own_is_looked_into_where_it_is_used(said_of, n
 def test_an_ansible_that_remembers_something_else_refuses_nothing(monkeypatch, tag):
     """What it remembers is no interface, and says where a value is from in error messages only."""
     for origin in (None, SimpleNamespace(get_tag=lambda _value: tag)):
-        monkeypatch.setattr(written, "Origin", origin)
+        monkeypatch.setattr(_ansible_private, "Origin", origin)
         assert written.spelling(1.1) is None

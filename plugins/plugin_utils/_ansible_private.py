@@ -1,0 +1,43 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The only file that imports private parts of ansible-core. A later release may drop each of them, and the name is then None."""
+
+from __future__ import annotations
+
+import os
+from typing import Any
+
+from ansible.errors import AnsibleError
+from ansible.release import __version__
+
+try:
+    from ansible._internal._datatag._tags import Origin
+except ImportError:
+    Origin = None
+
+try:
+    from ansible.utils.collection_loader._collection_finder import _get_collection_playbook_path as find_playbook
+except ImportError:
+    find_playbook = None
+
+
+def find_origin(value: object) -> Any:
+    """Return where Ansible has read a value, with path, line_num and col_num; or None if that is unknown."""
+    return Origin.get_tag(value) if Origin else None
+
+
+def require_origins(purpose: str) -> None:
+    """Fail if this ansible-core does not tell where values are from. The purpose would be unsafe without that."""
+    if Origin is None:
+        raise AnsibleError(
+            f"With ansible-core {__version__}, this release of aurora.cluster cannot {purpose}. "
+            "Upgrade the collection, or use an earlier ansible-core."
+        )
+
+
+def find_playbook_path(name: str) -> str | None:
+    """Return the file of a playbook that the command line names, or None if that is unknown."""
+    if find_playbook is None:
+        return os.path.abspath(name) if os.path.isfile(name) else None
+    in_collection = find_playbook(name)
+    return in_collection[1] if in_collection else os.path.abspath(name)
