@@ -153,9 +153,32 @@ def _offered_ports(agent: Mapping[str, Any]) -> list[tuple[int, int]]:
 
 
 def login_file(hostvars: Any, groups: Groups, path: str) -> dict[str, Any]:
-    """The filter _login_file: return the entry of mesos_slave_files that puts the executors' login at this path, or {}."""
+    """Return the entry of mesos_slave_files that puts the executors' login at this path, or {}."""
     files = setting(hostvars, groups, "mesos_slave_files") if path else {}
     return dict(files.get(path, {})) if isinstance(files, Mapping) else {}
+
+
+def copy_login_file(hostvars: Any, groups: Groups, path: str, copy: str) -> dict[str, dict[str, Any]]:
+    """The filter _login_copy: return the `user_files` that give root a copy of the executors' login, if mesos_slave_files has the login."""
+    source = login_file(hostvars, groups, path)
+    return {copy: {**source, "owner": "root", "group": "root", "mode": "0600"}} if source else {}
+
+
+def list_certificate_files(certificates: list[Mapping[str, Any]], group: str) -> list[dict[str, Any]]:
+    """The filter _certificate_files: return an entry of `files` for each certificate with its key."""
+    return [
+        {"path": certificate["path"], "content": certificate["content"], "group": group, "mode": "0640", "secret": True}
+        for certificate in certificates
+    ]
+
+
+def match_encoded(word: str) -> str:
+    """The filter _match_encoded: return a pattern for a word in lower case whose letters may be percent-encoded, any number of times and in either case."""
+    pattern = ""
+    for letter in word:
+        lower, upper = f"{ord(letter):x}", f"{ord(letter.upper()):x}"  # they differ in the first digit only
+        pattern += f"({letter}|%(25|u00)*[{lower[0]}{upper[0]}]{lower[1]})"
+    return pattern
 
 
 def watcher_settings(hostvars: Any, groups: Groups) -> dict[str, Any]:

@@ -9,14 +9,12 @@ from typing import Any
 from ansible.utils.display import Display
 from ansible_collections.aurora.cluster.plugins.module_utils._renamed import tell
 from ansible_collections.aurora.cluster.plugins.plugin_utils._blockers import find_blockers, find_untimely_certificates
-from ansible_collections.aurora.cluster.plugins.plugin_utils._component import Component
+from ansible_collections.aurora.cluster.plugins.plugin_utils._component import Component, Files
 from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Action
+from ansible_collections.aurora.cluster.plugins.plugin_utils._description import expand_description, expand_files
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
 from ansible_collections.aurora.cluster.plugins.plugin_utils._looks import MARK, name_command
 from ansible_collections.aurora.cluster.plugins.plugin_utils._role_variables import RoleVariables
-
-# The options that describe a component, and the variables of the role _common that hold them for all.
-MACHINE_WIDE = {"machine": "_common_machine_wide", "others": "_common_others"}
 
 
 def component_looks(answer: dict[str, Any]) -> list[dict[str, Any]]:
@@ -35,10 +33,17 @@ class ComponentAction(Action):
                 )
 
     def read_description(self, variables: RoleVariables, component: str) -> dict[str, Any]:
-        """Return the options about, machine and others as the component's role has them; UndefinedError where one has no value."""
-        shared = {option: plain(variables[name]) for option, name in MACHINE_WIDE.items()}
+        """Return the options about, machine and others as the component's role has them; UndefinedError or AnsibleError where one has no value."""
         about = "_common_about" if "_common_about" in variables else f"__{component}_about"
-        return {"about": plain(variables[about]), **shared}
+        return {
+            "about": expand_description(variables[about], variables.lookup),
+            "machine": expand_description(variables["_common_machine_wide"], variables.lookup),
+            "others": plain(variables["_common_others"]),
+        }
+
+    def read_files(self, variables: RoleVariables, name: str) -> Files:
+        """Return the files that a variable of a role lists."""
+        return plain(expand_files(variables[name], variables.lookup))
 
     def build_component(
         self, given: dict[str, Any], task_vars: dict[str, Any]

@@ -83,11 +83,14 @@ def test_values_from_a_vault_reach_the_file_decrypted(tmp_path):
         f"vault_slack: {encrypt('http://127.0.0.1:1/slack')}cluster_monitoring_alerts_to: {encrypt('http://127.0.0.1:1/hook')}"
         'cluster_monitoring_receiver: {slack_configs: [{api_url: "{{ vault_slack }}", text: !unsafe "{{ .Status }}"}]}\n'
     )
-    content = "{{ (__cluster_monitoring_alertmanager.files.values() | first).content }}"
+    content = "{{ __cluster_monitoring_alertmanager.files[0].content }}"
     play = {
         "hosts": "localhost",
         "gather_facts": False,
-        "vars_files": [str(ROOT / f"roles/cluster_monitoring/{kind}/main.yml") for kind in ("defaults", "vars")],
+        "vars_files": [
+            str(ROOT / "roles/cluster_monitoring" / file)
+            for file in ("defaults/main.yml", "vars/main/alertmanager.yml")
+        ],
         "tasks": [{"ansible.builtin.copy": {"content": content, "dest": str(tmp_path / "written")}}],
     }
     (tmp_path / "play.yml").write_text(yaml.safe_dump([play]))

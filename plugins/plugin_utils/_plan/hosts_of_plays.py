@@ -11,6 +11,7 @@ from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES, PORTLESS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._core_version import core_problem
 from ansible_collections.aurora.cluster.plugins.plugin_utils._extra_vars import require_whole
+from ansible_collections.aurora.cluster.plugins.plugin_utils._other_machines import find_given
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw, telling
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import PLAN
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import NEW
@@ -43,6 +44,53 @@ def unseen(
         if left := [component for component in wanted if f"aurora_cluster_{component}" not in seen]:
             found[host] = left
     return found
+
+
+def list_unreachable(hostvars: Any) -> list[str]:
+    """The filter _unreachable_hosts: return the machines that did not answer when the run asked for their daemons."""
+    return [host for host in hostvars if "unreachable" in raw(hostvars, host).get("__aurora_cluster_daemons", {})]
+
+
+def list_hosts_to_inspect(
+    hostvars: Any,
+    groups: Mapping[str, list[str]],
+    components: list[str],
+    operation: str = "",
+    only_reachable: bool = False,
+) -> list[str] | str:
+    """The filter _hosts_to_inspect: return the machines with components that still need inspection."""
+    hosts = unseen(groups.get("aurora_cluster", []), hostvars, groups, components, operation)
+    left_out = set(list_unreachable(hostvars)) if only_reachable else set()
+    return [host for host in hosts if host not in left_out] or "all:!all"
+
+
+def list_hosts_with_release(hostvars: Any, groups: Mapping[str, list[str]]) -> list[str] | str:
+    """The filter _hosts_with_release: return one scheduler for each release of Aurora that the inventory names."""
+    found: dict[str, str] = {}
+    for host in groups.get("aurora_scheduler", []):
+        if host in hostvars and (release := find_given(hostvars, [host], "aurora_scheduler_release")):
+            found.setdefault(str(release), host)
+    return list(found.values()) or "all:!all"
+
+
+def list_chosen_machines(hostvars: Any) -> list[str] | str:
+    """The filter _chosen_machines: return the agents that tasks/machines.yml has read from the option `machines`."""
+    return find_given(hostvars, hostvars, "__aurora_cluster_machines", "all:!all")
+
+
+def list_hosts_to_update(
+    hostvars: Any, groups: Mapping[str, list[str]], state: str, leaving: list[str]
+) -> list[str] | str:
+    """The filter _hosts_to_update: return the machines whose hosts files the role hosts must look at. Preflight has compared only the usual entries."""
+    if leaving or state != "present":
+        return "aurora_cluster"
+    return hosts_files_to_write(groups.get("aurora_cluster", []), hostvars) or "all:!all"
+
+
+def list_telling_hosts(hostvars: Any, groups: Mapping[str, list[str]], state: str) -> list[str] | str:
+    """The filter _telling_hosts: return the machines that write the hosts files of others. An inventory without machines is refused on localhost."""
+    hosts = list(hosts_left_out(hostvars, groups)) if state == "present" else []
+    return hosts or ("all:!all" if groups.get("aurora_cluster") else "localhost")
 
 
 def hosts_files_to_write(hosts: list[str], hostvars: Any) -> list[str]:
@@ -92,6 +140,8 @@ def hosts_needing_exporter(hostvars: Any) -> list[str] | str:
 
 def hosts_to_verify(hostvars: Any, groups: Mapping[str, list[str]], components: list[str]) -> list[str] | str:
     """Return the machines whose units are checked at the end. A run without changes has seen the units when it made its plan."""
+    if isinstance(hostvars, dict) and not hostvars:  # Ansible only lists the hosts or checks the syntax
+        return "all:!all"
     machines = (raw(hostvars, host) for host in groups.get("aurora_cluster", []))
     # The playbook plan takes no lock even if there is something to do, and verify may follow it in the same command.
     if any(given.get("__aurora_cluster_locks") is False and not given.get(PLAN, {}).get("to_do") for given in machines):

@@ -3,9 +3,9 @@
   aurora.cluster.component_files:
     role: "{{ _common_about.component }}"
     state: absent
-    # With their drop-ins.
-    paths: "{{ (_common_units | map('regex_replace', '^', '/etc/systemd/system/') | list)
-      + (_common_about.files | default({}) | select('match', '/etc/systemd/system/') | list) }}"
+    paths: "{{ _common_units | map('regex_replace', '^', '/etc/systemd/system/') | list + _common_drop_ins }}"
+  vars:
+    _common_drop_ins: "{{ _common_about.files | default([]) | aurora.cluster._file_paths | select('match', '/etc/systemd/system/') | list }}"
 
 # systemd keeps a failed unit even without its file, and then reports the machine as degraded.
 - name: "Clear the failed state of {{ _common_about.title }}"

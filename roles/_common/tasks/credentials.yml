@@ -2,4 +2,4 @@
 - name: Write the credentials for accessing the cluster daemons
   aurora.cluster.component_files:
     directories: {/etc/aurora-cluster: {owner: root, group: root, mode: "0755"}}
-    files: "{{ _common_machine_files | aurora.cluster.packed }}"
+    files: "{{ _common_machine_files | aurora.cluster._files | aurora.cluster.packed }}"

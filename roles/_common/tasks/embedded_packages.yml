@@ -64,8 +64,14 @@
 
     - name: Compile the packages
       ansible.builtin.command:
-        argv: "{{ ['/usr/bin/python3', _common_workspace.path ~ '/embedded/packages.py', 'compile', _common_workspace.path]
-          + _common_build.options | select('equalto', '--java') | list }}"
+        argv: "{{ _common_argv | flatten }}"
+      vars:
+        _common_argv:
+          - /usr/bin/python3
+          - "{{ _common_workspace.path }}/embedded/packages.py"
+          - compile
+          - "{{ _common_workspace.path }}"
+          - "{{ _common_build.options | select('equalto', '--java') | list }}"
       environment: {TMPDIR: "{{ _common_workspace.path }}"}
       changed_when: true
 

@@ -5,10 +5,7 @@
     key: "{{ _common_about.component }}_seen_{{ __class }}"
   changed_when: false
   vars:
-    __found: "{{ ansible_facts[_common_fact] }}"
-    __classes: {leader: leader, standalone: leader, none: down, down: down}
-    __class: "{{ __classes[(__found.answer or {'mode': 'down'}).mode] | default('follower') if _common_about.component != 'mesos_slave'
-      else (__found.daemons['mesos-agent.service'].active | default(false)) | ternary('up', 'down') }}"
+    __class: "{{ ansible_facts[_common_fact] | aurora.cluster._member_class(_common_about.component) }}"
 
 - name: Report the new name of the entry point
   ansible.builtin.debug:

@@ -14,8 +14,9 @@
 - name: "Install the archive, or configure the package source: {{ _common_component }}"
   ansible.builtin.include_tasks:
     file: "{{ (_common_install_method == 'archive') | ternary('_archive.yml', '_package_source.yml') }}"
-  when: _common_install_method == 'archive'
-    or (_common_install_method == 'package' and (_common_package_source.url is defined or _common_package_source.deb is defined))
+  when:
+    - _common_install_method in ['archive', 'package']
+    - _common_install_method == 'archive' or _common_package_source.url is defined or _common_package_source.deb is defined
 
 - name: "Install the package: {{ _common_package_name }}"
   when: _common_install_method == 'package'

@@ -21,11 +21,11 @@
     src: /dev/null
     path: /etc/systemd/system/{{ item }}
     state: link
-  loop: "{{ _common_unwanted_mesos_units | intersect(_common_about.daemons | map(attribute='unit')) }}"
+  loop: "{{ _common_unwanted_mesos_units | intersect(_common_daemons | map(attribute='unit')) }}"
 
 # Last, because they are what tells the next run that it has to go on here if this one is cut off.
 - name: "Remove the configuration for {{ _common_about.title }}"
   aurora.cluster.component_files:
     role: "{{ _common_about.component }}"
     state: absent
-    paths: "{{ _common_about.daemons | map(attribute='environment_file') | union([_common_about.settings.path]) }}"
+    paths: "{{ _common_daemons | map(attribute='environment_file') | union([_common_about.settings.path]) }}"

@@ -11,6 +11,13 @@
     state: absent
     archives: "{{ _common_software.archives }}"
     masked: "{{ ['mesos-slave.service', 'mesos-agent.service', 'mesos-master.service'] if _common_software.masks else [] }}"
-    # The record of what was installed stays with the data, so that a later run may delete the data.
-    paths: "{{ ['/etc/apt/sources.list.d/aurora-cluster.list', _common_package_directory, _common_download_directory, '/etc/aurora-cluster',
-      '/etc/needrestart/conf.d/aurora-cluster.conf'] + (['/var/lib/aurora-cluster-installed'] if _common_with_data else []) }}"
+    paths: "{{ _common_leftovers | flatten }}"
+  vars:
+    _common_leftovers:
+      - /etc/apt/sources.list.d/aurora-cluster.list
+      - "{{ _common_package_directory }}"
+      - "{{ _common_download_directory }}"
+      - /etc/aurora-cluster
+      - /etc/needrestart/conf.d/aurora-cluster.conf
+      # The record of what was installed stays with the data, so that a later run may delete the data.
+      - "{{ ['/var/lib/aurora-cluster-installed'] if _common_with_data else [] }}"

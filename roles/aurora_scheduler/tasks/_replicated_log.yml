@@ -9,13 +9,11 @@
 - name: Initialise the replicated log of a new Aurora cluster
   when: not ansible_facts['aurora_cluster_aurora_scheduler'].state
   vars:
-    __aurora_scheduler_looks: "{{ groups['aurora_scheduler'] | map('extract', hostvars, 'ansible_facts') | map('aurora.cluster._looks')
-      | selectattr('aurora_cluster_aurora_scheduler', 'defined')
-      | map(attribute='aurora_cluster_aurora_scheduler') }}"
+    __aurora_scheduler_looks: "{{ hostvars | aurora.cluster._looks_of(groups, 'aurora_scheduler') }}"
     __aurora_scheduler_logs: "{{ __aurora_scheduler_looks | selectattr('state') | length }}"
     # In check mode nobody was given the log of the one that leads, as a plan in which all stand still has it.
-    __aurora_scheduler_would_have: "{{ ansible_check_mode and (__aurora_cluster_plan | default({'rows': []})).rows
-      | selectattr('component', 'equalto', 'aurora_scheduler') | selectattr('turn', 'equalto', 'still') | length > 0 }}"
+    __aurora_scheduler_would_have: "{{ ansible_check_mode
+      and __aurora_cluster_plan.rows | default([]) | aurora.cluster._rows(component='aurora_scheduler', turn='still') | length > 0 }}"
     __aurora_scheduler_began: "{{ __aurora_scheduler_looks | rejectattr('settings', 'none') | length > 0 }}"
   block:
     - name: Check that the log state of every Aurora scheduler is known

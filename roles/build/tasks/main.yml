@@ -53,8 +53,12 @@
         msg: |-
           {{ inventory_hostname }}: no archives were saved from {{ build_checkout }}, because each pattern must match exactly one file:
           {% for found in __build_unclear %}
-          - build_archives.{{ found.item.key }} ({{ found.item.value }}) {{ 'matches no files: check the pattern and build_command' if found.matched == 0
-            else 'matches ' ~ found.files | map(attribute='path') | map('basename') | sort | join(' and ') ~ ': remove old archives or narrow the pattern' }}
+          {% if found.matched == 0 %}
+          - build_archives.{{ found.item.key }} ({{ found.item.value }}) matches no files: check the pattern and build_command
+          {% else %}
+          - build_archives.{{ found.item.key }} ({{ found.item.value }}) matches {{ found.files | map(attribute='path') | map('basename') | sort
+            | join(' and ') }}: remove old archives or narrow the pattern
+          {% endif %}
           {% endfor %}
       when: __build_unclear | length > 0
 

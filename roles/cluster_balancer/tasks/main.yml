@@ -21,8 +21,9 @@
     state: absent
     paths: "{{ __cluster_balancer_unused }}"
   vars:
-    __cluster_balancer_unused: "{{ ansible_facts['aurora_cluster_cluster_balancer'].ownership.files | select('match', '/etc/aurora-cluster/cluster-balancer-')
-      | difference(__cluster_balancer_values.certificates | map(attribute='path') + __cluster_balancer_login_file | list) }}"
+    __cluster_balancer_keys: "{{ ansible_facts['aurora_cluster_cluster_balancer'].ownership.files | select('match', '/etc/aurora-cluster/cluster-balancer-') }}"
+    __cluster_balancer_unused: "{{ __cluster_balancer_keys
+      | difference(__cluster_balancer_certificates | map(attribute='path') + __cluster_balancer_login_file | list) }}"
   when: __cluster_balancer_unused | length > 0
 
 - name: Check the health of the load balancer

@@ -22,8 +22,8 @@
     - name: Report that HAProxy failed
       ansible.builtin.fail:
         msg: |-
-          {{ ansible_failed_result.msg if 'results' not in ansible_failed_result
-            else ansible_failed_result.results | select('failed') | map(attribute='msg') | join('\n') }}
+          {{ ansible_failed_result.results | select('failed') | map(attribute='msg') | join('\n')
+            if 'results' in ansible_failed_result else ansible_failed_result.msg }}
           {% if __cluster_balancer_restored is changed %}
           The previous configuration was restored{{ ', but it fails too: ' ~ __cluster_balancer_restored.stderr if __cluster_balancer_restored.rc
             else ', and the load balancer runs with it.' }}

@@ -16,13 +16,16 @@ __cluster_balancer_about:
       environment_file: /etc/default/cluster-balancer
       environment: {status_port: "{{ 'cluster_balancer_status_port' | aurora.cluster._read }}"}
       directories:
-        /etc/aurora-cluster: &directory {owner: root, group: root, mode: "0755"}
-        /etc/cluster-balancer: *directory
-        /var/lib/aurora-cluster-balancer: {owner: cluster-balancer, group: cluster-balancer, mode: "0700"}
+        - path: /etc/aurora-cluster
+        - path: /etc/cluster-balancer
+        - {path: /var/lib/aurora-cluster-balancer, owner: cluster-balancer, group: cluster-balancer, mode: "0700"}
       files: "{{ __cluster_balancer_files }}"
       user_files: "{{ __cluster_balancer_login_file }}"
-      programs: "{{ cluster_balancer_install_method | aurora.cluster.programs(cluster_balancer_package_name, cluster_balancer_package_version,
-        cluster_balancer_package_dependencies) }}"
+      programs:
+        - install_method: "{{ cluster_balancer_install_method }}"
+          package: "{{ cluster_balancer_package_name }}"
+          version: "{{ cluster_balancer_package_version }}"
+          dependencies: "{{ cluster_balancer_package_dependencies }}"
     - unit: cluster-balancer-watcher.service
       description: Watcher that copies the instances from ZooKeeper into the load balancer
       user: cluster-balancer
@@ -33,8 +36,15 @@ __cluster_balancer_about:
       service_section: "{{ __cluster_balancer_service_section }}"
       environment_file: /etc/default/cluster-balancer-watcher
       environment: {}
-      directories: {/usr/local/lib/cluster-balancer: *directory, /usr/local/lib/cluster-balancer/announcements: *directory}
-      files: "{{ __cluster_balancer_watcher_files | combine('/usr/local/lib/cluster-balancer' | aurora.cluster._announcements_package) }}"
+      directories:
+        - path: /usr/local/lib/cluster-balancer
+        - path: /usr/local/lib/cluster-balancer/announcements
+      files:
+        - path: /usr/local/lib/cluster-balancer/runtime.py
+          src: runtime.py
+        - path: /usr/local/lib/cluster-balancer/watcher.py
+          src: watcher.py
+        - "{{ '/usr/local/lib/cluster-balancer' | aurora.cluster._announcements_package }}"
       programs: []
   settings: {path: /etc/default/cluster-balancer, form: flags, names: [status_port]}
   ask: {host: "{{ inventory_hostname }}", address: "{{ _common_address }}", setting: status_port, port: "{{ cluster_balancer_status_port }}"}
@@ -42,13 +52,6 @@ __cluster_balancer_about:
 __cluster_balancer_state: /var/lib/aurora-cluster-balancer
 __cluster_balancer_working: /etc/aurora-cluster/working-balancer.tar # exists only during a change
 __cluster_balancer_watcher: /usr/bin/python3 -B /usr/local/lib/cluster-balancer/watcher.py /etc/cluster-balancer {{ __cluster_balancer_state }}
-__cluster_balancer_watcher_files:
-  /usr/local/lib/cluster-balancer/runtime.py:
-    content: "{{ lookup('ansible.builtin.file', 'runtime.py', rstrip=false) }}"
-    <<: &readable {owner: root, group: root, mode: "0644"}
-  /usr/local/lib/cluster-balancer/watcher.py:
-    content: "{{ lookup('ansible.builtin.file', 'watcher.py', rstrip=false) }}"
-    <<: *readable
 __cluster_balancer_service_section:
   NoNewPrivileges: "yes"
   PrivateTmp: "yes"
@@ -67,13 +70,15 @@ __cluster_balancer_haproxy_section:
 
 # The executors' login for ZooKeeper, if the user has set one: from mesos_slave_files, or else the file at the same path on this machine.
 __cluster_balancer_login: "{{ (hostvars | aurora.cluster._announcing(groups)).login if 'cluster_balancer' in group_names else '' }}"
-__cluster_balancer_login_source: "{{ hostvars | aurora.cluster._login_file(groups, __cluster_balancer_login) }}"
 __cluster_balancer_login_copy: /etc/aurora-cluster/cluster-balancer-zookeeper.json
-__cluster_balancer_login_file: "{{ {__cluster_balancer_login_copy: __cluster_balancer_login_source
-  | combine({'owner': 'root', 'group': 'root', 'mode': '0600'})} if __cluster_balancer_login_source else {} }}"
-__cluster_balancer_copy_login: "{{ '-+/usr/bin/install --no-target-directory --owner=cluster-balancer --mode=0400 '
-  ~ (__cluster_balancer_login_copy if __cluster_balancer_login_source else __cluster_balancer_login) ~ ' ' ~ __cluster_balancer_state ~ '/login.json'
-  if __cluster_balancer_login else '/bin/rm -f ' ~ __cluster_balancer_state ~ '/login.json' }}"
+__cluster_balancer_login_file: "{{ hostvars | aurora.cluster._login_copy(groups, __cluster_balancer_login, __cluster_balancer_login_copy) }}"
+__cluster_balancer_copy_login: >-
+  {% if __cluster_balancer_login -%}
+  -+/usr/bin/install --no-target-directory --owner=cluster-balancer --mode=0400
+  {{ __cluster_balancer_login_copy if __cluster_balancer_login_file else __cluster_balancer_login }} {{ __cluster_balancer_state }}/login.json
+  {%- else -%}
+  /bin/rm -f {{ __cluster_balancer_state }}/login.json
+  {%- endif %}
 
 # What the templates get as `balancer`.
 __cluster_balancer_values:
@@ -81,7 +86,7 @@ __cluster_balancer_values:
   state: "{{ __cluster_balancer_state }}"
   log: /dev/log
   routes: "{{ hostvars | aurora.cluster._routes(groups) }}"
-  certificates: "{{ hostvars | aurora.cluster._balancer_certificates(groups, _common_certified, _common_secrets_directory) }}"
+  certificates: "{{ __cluster_balancer_certificates }}"
   tcp_clients: "{{ hostvars | aurora.cluster._tcp_clients(groups) }}"
   status_address: "{{ _common_address }}"
   addresses: "{{ 'cluster_balancer_addresses' | aurora.cluster._read }}"
@@ -98,19 +103,30 @@ __cluster_balancer_values:
   global_lines: "{{ 'cluster_balancer_global_lines' | aurora.cluster._read }}"
   frontend_lines: "{{ 'cluster_balancer_frontend_lines' | aurora.cluster._read }}"
   backend_lines: "{{ 'cluster_balancer_backend_lines' | aurora.cluster._read }}"
-__cluster_balancer_watched: "{{ hostvars | aurora.cluster._watcher_settings(groups) | combine({'program': cluster_balancer_program,
-  'stop_wait': 'cluster_balancer_stop_wait' | aurora.cluster._read if groups['cluster_balancer'] | default([]) | length > 1 else 0}) }}"
+__cluster_balancer_watched:
+  - "{{ hostvars | aurora.cluster._watcher_settings(groups) }}"
+  - program: "{{ cluster_balancer_program }}"
+    stop_wait: "{{ 'cluster_balancer_stop_wait' | aurora.cluster._read if groups['cluster_balancer'] | default([]) | length > 1 else 0 }}"
+
+__cluster_balancer_files:
+  - path: /etc/cluster-balancer/watcher.json
+    content: "{{ __cluster_balancer_watched | combine | to_nice_json }}"
+    group: cluster-balancer
+  - path: /etc/cluster-balancer/haproxy.cfg
+    template: haproxy.cfg.j2
+    template_vars: &values {balancer: "{{ __cluster_balancer_values }}", draft: false}
+    group: cluster-balancer
+    mode: "{{ '0640' if __cluster_balancer_has_lines else '0644' }}"
+    secret: "{{ __cluster_balancer_has_lines }}"
+  - path: /etc/cluster-balancer/routes.map
+    template: routes.map.j2
+    template_vars: *values
+    group: cluster-balancer
+  - path: /etc/cluster-balancer/certificates.list
+    template: certificates.list.j2
+    template_vars: *values
+    group: cluster-balancer
+  - "{{ __cluster_balancer_certificates | aurora.cluster._certificate_files('cluster-balancer') }}"
+__cluster_balancer_certificates: "{{ hostvars | aurora.cluster._balancer_certificates(groups, _common_certified, _common_secrets_directory) }}"
 # The user's lines may contain passwords.
-__cluster_balancer_files: >-
-  {%- set balancer = __cluster_balancer_values -%}
-  {%- set rights = {'owner': 'root', 'group': 'cluster-balancer', 'mode': '0644'} -%}
-  {%- set files = {balancer.settings ~ '/watcher.json': dict(rights, content=__cluster_balancer_watched | to_nice_json)} -%}
-  {%- for name in ['haproxy.cfg', 'routes.map', 'certificates.list'] -%}
-  {%-   set content = lookup('ansible.builtin.template', name ~ '.j2', template_vars={'balancer': balancer, 'draft': false}) -%}
-  {%-   set secret = name == 'haproxy.cfg' and (balancer.global_lines + balancer.frontend_lines + balancer.backend_lines) | length > 0 -%}
-  {%-   set _ = files.update({balancer.settings ~ '/' ~ name: dict(rights, content=content, secret=secret, mode='0640' if secret else '0644')}) -%}
-  {%- endfor -%}
-  {%- for certificate in balancer.certificates -%}
-  {%-   set _ = files.update({certificate.path: dict(rights, content=certificate.content, secret=true, mode='0640')}) -%}
-  {%- endfor -%}
-  {{- files -}}
+__cluster_balancer_has_lines: "{{ ['global_lines', 'frontend_lines', 'backend_lines'] | map('extract', __cluster_balancer_values) is any }}"

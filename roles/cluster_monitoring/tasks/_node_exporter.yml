@@ -2,8 +2,11 @@
 # The settings come first, because the package starts its unit.
 - name: Configure the node exporter
   aurora.cluster.component_files:
-    files: "{{ {__cluster_monitoring_drop_in: {'content': __cluster_monitoring_node.drop_in} | combine(__cluster_monitoring_rights)}
-      | aurora.cluster.packed }}"
+    files: "{{ __cluster_monitoring_files | aurora.cluster._files | aurora.cluster.packed }}"
+  vars:
+    __cluster_monitoring_files:
+      - path: "{{ __cluster_monitoring_drop_in }}"
+        content: "{{ __cluster_monitoring_node.drop_in }}"
   when: "'configure' in __cluster_monitoring_node.steps and cluster_monitoring_install_method == 'package'"
 
 - name: Install the node exporter

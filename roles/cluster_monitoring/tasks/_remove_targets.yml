@@ -8,9 +8,11 @@
 
 - name: Remove the targets of the removed agents
   aurora.cluster.component_files:
-    files: "{{ {__cluster_monitoring_watched.source: {'content': __cluster_monitoring_kept | to_nice_json} | combine(__cluster_monitoring_rights)}
-      | aurora.cluster.packed }}"
+    files: "{{ __cluster_monitoring_files | aurora.cluster._files | aurora.cluster.packed }}"
   vars:
+    __cluster_monitoring_files:
+      - path: "{{ __cluster_monitoring_watched.source }}"
+        content: "{{ __cluster_monitoring_kept | to_nice_json }}"
     __cluster_monitoring_kept: "{{ __cluster_monitoring_watched.content | b64decode | from_json
       | aurora.cluster._without_agents(__cluster_monitoring_removed, groups) }}"
   # Only the role's own file has this label.

@@ -11,5 +11,6 @@
 - name: Report the delivery
   aurora.cluster.show:
     lines:
-      - "{{ 'No test alert is sent in check mode.' if ansible_check_mode
-        else inventory_hostname ~ ': the test alert was delivered by ' ~ __cluster_monitoring_tested.delivered | join(', ') ~ '.' }}"
+      - >-
+        {% if ansible_check_mode %}No test alert is sent in check mode.
+        {%- else %}{{ inventory_hostname }}: the test alert was delivered by {{ __cluster_monitoring_tested.delivered | join(', ') }}.{% endif %}

@@ -9,8 +9,7 @@ devtools_archive_url: "{{ aurora_cluster_builds | default('') | aurora.cluster.b
 devtools_archive_checksum: "{{ aurora_cluster_builds | default('') | aurora.cluster.built('aurora-tools', 'checksum') }}"
 devtools_archive_directory: /opt/aurora-tools
 
-devtools_cluster_name: "{{ groups['aurora_scheduler'] | default([]) | map('extract', hostvars, 'aurora_scheduler_cluster_name')
-  | select('defined') | first | default(aurora_cluster_name | default('example')) }}"
+devtools_cluster_name: "{{ hostvars | aurora.cluster._scheduler_cluster_name(groups, aurora_cluster_name | default('example')) }}"
 # How the client finds the scheduler that leads.
 devtools_zk: "{{ __devtools_endpoints | regex_replace(':\\d+') }}"
 devtools_zk_port: "{{ __devtools_endpoints | regex_replace('^[^:]+:|,.*') }}"

@@ -50,14 +50,15 @@
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
     ansible_become: false
     __asked: "{{ ansible_play_hosts | select('in', groups['aurora_scheduler']) }}"
-    __leader: "{{ __asked | zip(__asked | map('extract', hostvars, '__devtools_tried') | map(attribute='status', default=0))
-      | selectattr(1, 'eq', 200) | map('first') | first | default('') }}"
+    __leader: "{{ __asked | aurora.cluster._first_answering(hostvars, '__devtools_tried') }}"
     __directory: "{{ 'client_settings_directory' | aurora.cluster._read | expanduser | realpath }}/{{ __devtools_login or 'everybody' }}"
     __certificate: "{{ devtools_cluster_name }}.crt"
-    __entry: "{{ {'name': devtools_cluster_name, 'slave_root': devtools_slave_root}
-      | combine({'images': devtools_images} if devtools_images | length > 0 else {},
-        {'login': __devtools_login, 'password': __devtools_password} if _common_secured else {},
-        hostvars | aurora.cluster._client_settings(groups, __certificate, false)) }}"
+    __entry: "{{ __parts | combine }}"
+    __parts:
+      - {name: "{{ devtools_cluster_name }}", slave_root: "{{ devtools_slave_root }}"}
+      - "{{ {'images': devtools_images} if devtools_images | length > 0 else {} }}"
+      - "{{ {'login': __devtools_login, 'password': __devtools_password} if _common_secured else {} }}"
+      - "{{ hostvars | aurora.cluster._client_settings(groups, __certificate, false) }}"
   block:
     - name: Fail if no scheduler accepted the login
       ansible.builtin.fail:

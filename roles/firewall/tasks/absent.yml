@@ -17,7 +17,7 @@
 - name: Remove the firewall files
   aurora.cluster.component_files:
     state: absent
-    paths: "{{ [__firewall_rules] + __firewall_units | list }}"
+    paths: "{{ [__firewall_rules] + __firewall_units | aurora.cluster._file_paths }}"
 
 - name: Reload systemd
   ansible.builtin.systemd_service:

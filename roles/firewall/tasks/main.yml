@@ -47,7 +47,7 @@
 - name: Write the units that load the rules at boot and after nftables.service
   aurora.cluster.component_files:
     directories: "{{ {__firewall_drop_in | dirname: {'owner': 'root', 'group': 'root', 'mode': '0755'}} }}"
-    files: "{{ __firewall_units | aurora.cluster.packed }}"
+    files: "{{ __firewall_units | aurora.cluster._files | aurora.cluster.packed }}"
 
 - name: Enable the firewall unit
   ansible.builtin.systemd_service:

@@ -76,9 +76,7 @@
         state: absent
       loop: "{{ (__new | map(attribute='address') + __new | map(attribute='public_address') + __forwarded + __reached) | select | unique }}"
       vars:
-        __forwarded: >-
-          {{ __new | selectattr('ssh_port') | map(attribute='ssh_address') | zip(__new | selectattr('ssh_port') | map(attribute='ssh_port'))
-          | map('join', ']:') | map('regex_replace', '^', '[') | list }}
+        __forwarded: "{{ __new | aurora.cluster._forwarded_ssh }}"
         __listed: "{{ __instances_cloudstack_done.deployed | default([]) | select('in', hostvars) | map('extract', hostvars) | list }}"
         __reached: "{{ __listed | map(attribute='ansible_host', default='') | list }}"
         __new: "{{ __instances_cloudstack_done.machines | default([]) | selectattr('name', 'in', __instances_cloudstack_done.deployed | default([])) | list }}"

@@ -1,10 +1,15 @@
 ---
-__instances_cloudstack_defaults:
-  zone: "{{ instances_cloudstack_zone }}"
-  offering: "{{ instances_cloudstack_offering }}"
-  template: "{{ instances_cloudstack_template }}"
-  networks: "{{ instances_cloudstack_networks }}"
-  user_data: "{{ instances_cloudstack_user_data }}"
+# What all machines have, unless they say otherwise.
+__instances_cloudstack_shared:
+  defaults:
+    zone: "{{ instances_cloudstack_zone }}"
+    offering: "{{ instances_cloudstack_offering }}"
+    template: "{{ instances_cloudstack_template }}"
+    networks: "{{ instances_cloudstack_networks }}"
+    user_data: "{{ instances_cloudstack_user_data }}"
+  root_disk: "{{ instances_cloudstack_root_disk }}"
+  tags: "{{ instances_cloudstack_tags }}"
+  least_memory: "{{ instances_cloudstack_least_memory }}"
 
 # A zone has either security groups or networks with firewalls of their own.
 __instances_cloudstack_has_group: >-
@@ -60,19 +65,7 @@ __instances_cloudstack_asked:
   egress: "{{ not 'instances_cloudstack_egress' | aurora.cluster._read }}"
 
 # The wanted machines with all that the module wants to know.
-__instances_cloudstack_wanted: >-
-  {%- set machines = [] -%}
-  {%- for machine in instances_cloudstack_machines -%}
-  {%-   set groups = machine.groups | default([]) -%}
-  {%-   set needs = groups | map('extract', instances_cloudstack_least_memory) | select('defined') | sum -%}
-  {%-   set disk = {'root_disk': instances_cloudstack_root_disk} if instances_cloudstack_root_disk else {} -%}
-  {%-   set tags = instances_cloudstack_tags | combine(machine.tags | default({})) -%}
-  {%-   set _ = machines.append(
-          __instances_cloudstack_defaults | combine(disk, machine, {'tags': tags, 'least_memory': needs})) -%}
-  {%- endfor -%}
-  {{- machines -}}
+__instances_cloudstack_wanted: "{{ instances_cloudstack_machines | aurora.cluster._cloud_machines(**__instances_cloudstack_shared) }}"
 
 # One that is lost keeps no machine from being removed.
-__instances_cloudstack_public_key_file: >-
-  {{ instances_cloudstack_public_key_file
-     if instances_cloudstack_public_key_file | length > 0 and instances_cloudstack_public_key_file | expanduser is exists else '' }}
+__instances_cloudstack_public_key_file: "{{ instances_cloudstack_public_key_file | aurora.cluster._if_exists }}"

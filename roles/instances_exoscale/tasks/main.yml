@@ -26,11 +26,12 @@
         text: "instances_exoscale_admin_cidrs is empty, so the machines would be unreachable. List the networks you connect from, such as 203.0.113.7/32."
       - wrong: "{{ instances_exoscale_security_group | length == 0 and __of_group | length > 0 }}"
         text: "{{ __of_group | join(', ') }} would have no effect without a security group: restore the default, or set instances_exoscale_security_group."
-    __of_group: >-
-      {{ (['instances_exoscale_admin_cidrs'] if 'instances_exoscale_admin_cidrs' | aurora.cluster._read else [])
-      + (['instances_exoscale_team_cidrs'] if 'instances_exoscale_team_cidrs' | aurora.cluster._read else [])
-      + (['instances_exoscale_peer_cidrs'] if 'instances_exoscale_peer_cidrs' | aurora.cluster._read else [])
-      + (['instances_exoscale_public_ports'] if 'instances_exoscale_public_ports' | aurora.cluster._read else []) }}
+    __of_group: "{{ __group_rules | dict2items | selectattr('value') | map(attribute='key') | list }}"
+    __group_rules:
+      instances_exoscale_admin_cidrs: "{{ 'instances_exoscale_admin_cidrs' | aurora.cluster._read }}"
+      instances_exoscale_team_cidrs: "{{ 'instances_exoscale_team_cidrs' | aurora.cluster._read }}"
+      instances_exoscale_peer_cidrs: "{{ 'instances_exoscale_peer_cidrs' | aurora.cluster._read }}"
+      instances_exoscale_public_ports: "{{ 'instances_exoscale_public_ports' | aurora.cluster._read }}"
     __problems: "{{ __checks | selectattr('wrong') | map(attribute='text') | list }}"
 
 - name: Create the machines and remove stale host keys

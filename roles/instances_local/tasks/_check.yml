@@ -36,7 +36,6 @@
   ansible.builtin.debug:
     msg: "{{ __instances_local_answer.notes + __unwanted }}"
   vars:
-    __unwanted: >-
-      {{ __instances_local_answer.extra | map('regex_replace', '$',
-         ' is no longer in the inventory. It was not changed; destroy.yml removes it with the rest of its set.') | list }}
+    __unwanted: "{{ __instances_local_answer.extra | product([__advice]) | map('join', ' ') | list }}"
+    __advice: is no longer in the inventory. It was not changed; destroy.yml removes it with the rest of its set.
   when: (__instances_local_answer.notes + __instances_local_answer.extra) | length > 0

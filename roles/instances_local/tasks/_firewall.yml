@@ -1,8 +1,16 @@
 ---
 - name: Update the firewall rules for the bridge
   ansible.builtin.command:
-    argv: "{{ ['sh', role_path ~ '/files/allow.sh'] + (['--dry-run'] if ansible_check_mode else [])
-      + [__instances_local_action, __instances_local_bridge, instances_local_cache_address, instances_local_cache_port | string] }}"
+    argv: "{{ __argv | flatten }}"
+  vars:
+    __argv:
+      - sh
+      - "{{ role_path }}/files/allow.sh"
+      - "{{ ['--dry-run'] if ansible_check_mode else [] }}"
+      - "{{ __instances_local_action }}"
+      - "{{ __instances_local_bridge }}"
+      - "{{ instances_local_cache_address }}"
+      - "{{ instances_local_cache_port | string }}"
   register: __instances_local_allowed
   changed_when: __instances_local_allowed.stdout | length > 0
   check_mode: false

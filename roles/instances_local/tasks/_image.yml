@@ -20,9 +20,16 @@
 
 - name: "Install instances_local_packages in a copy of the image (first run only): {{ __instances_local_release }}"
   ansible.builtin.command:
-    argv: "{{ ['flock', __instances_local_images ~ '/.lock', 'unshare', '--mount', 'sh', role_path ~ '/files/add_packages.sh',
-      __instances_local_image, __instances_local_own_image] + __instances_local_added }}"
+    argv: "{{ __argv | flatten }}"
     creates: "{{ __instances_local_own_image }}"
+  vars:
+    __argv:
+      - [flock, "{{ __instances_local_images }}/.lock"]
+      - [unshare, --mount]
+      - [sh, "{{ role_path }}/files/add_packages.sh"]
+      - "{{ __instances_local_image }}"
+      - "{{ __instances_local_own_image }}"
+      - "{{ __instances_local_added }}"
   when: __instances_local_added | length > 0
 
 - name: "Record the image path: {{ __instances_local_release }}"

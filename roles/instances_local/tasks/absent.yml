@@ -15,13 +15,7 @@
     processes: "{{ __processes }}"
     state: stopped
   vars:
-    __processes: >-
-      {%- set __processes = [] -%}
-      {%- for file in __instances_local_found.files -%}
-      {%-   set _ = __processes.append({
-              'name': instances_local_cluster ~ '-' ~ (file.path | basename), 'directory': file.path}) -%}
-      {%- endfor -%}
-      {{- __processes -}}
+    __processes: "{{ __instances_local_found.files | map(attribute='path') | aurora.cluster._name_local_processes(instances_local_cluster) }}"
 
 - name: Close SSH connections and remove leftover processes and cgroups
   ansible.builtin.command:

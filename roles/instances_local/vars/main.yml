@@ -46,65 +46,25 @@ __instances_local_directories:
   - {path: "{{ __instances_local_cache_home }}/etc", owner: apt-cacher-ng, mode: "0750"}
 
 # The wanted machines, as the inventory gives them.
-__instances_local_machines: >-
-  {%- set machines = [] -%}
-  {%- for name in groups['aurora_cluster'] | default([]) -%}
-  {%-   set host = hostvars[name] -%}
-  {%-   set number = host['instances_local_number'] | default(none) -%}
-  {%-   set _ = machines.append({
-          'name': name,
-          'number': number,
-          'address': instances_local_subnet ~ '.' ~ number,
-          'memory': host['instances_local_memory'] | default(instances_local_memory),
-          'cpus': host['instances_local_cpus'] | default(instances_local_cpus),
-          'release': host['instances_local_release'] | default(instances_local_release),
-          'cgroups': host['instances_local_cgroups'] | default(instances_local_cgroups, true)
-            | default('v2' if host['aurora_cluster_mesos_distribution'] | default('') == 'clusterd' else 'host', true),
-        }) -%}
-  {%- endfor -%}
-  {{- machines -}}
+__instances_local_machines: "{{ groups['aurora_cluster'] | default([]) | aurora.cluster._local_machines(hostvars, __instances_local_set) }}"
+__instances_local_set:
+  name: "{{ instances_local_cluster }}"
+  directory: "{{ instances_local_directory }}"
+  bridge: "{{ __instances_local_bridge }}"
+  subnet: "{{ instances_local_subnet }}"
+  cache: "{{ instances_local_cache_address }}"
+  starter: [unshare, --mount, "{{ __instances_local_python }}", "{{ role_path }}/files/machine.py"]
+  # For machines without their own.
+  memory: "{{ instances_local_memory }}"
+  cpus: "{{ instances_local_cpus }}"
+  release: "{{ instances_local_release }}"
+  cgroups: "{{ instances_local_cgroups }}"
 
 # Release to image, as _image.yml makes them.
 __instances_local_made: {}
 
 # The same as NAME=ADDRESS.
-__instances_local_pairs: >-
-  {%- set pairs = [] -%}
-  {%- for machine in __instances_local_machines -%}
-  {%-   set _ = pairs.append(machine.name ~ '=' ~ machine.address) -%}
-  {%- endfor -%}
-  {{- pairs -}}
+__instances_local_pairs: "{{ __instances_local_machines | items2dict(key_name='name', value_name='address') | items | map('join', '=') | list }}"
 
-# A machine whose command changes restarts, so one that was upgraded keeps its own. machine.py sees what it needs.
-__instances_local_processes: >-
-  {%- set processes = [] -%}
-  {%- for machine in __instances_local_machines -%}
-  {%-   set home = instances_local_directory ~ '/machines/' ~ machine.name -%}
-  {%-   set _ = processes.append({
-          'name': instances_local_cluster ~ '-' ~ machine.name,
-          'directory': home,
-          'prefix': ['unshare', '--mount', __instances_local_python, role_path ~ '/files/machine.py'],
-          'command': [
-            'run',
-            '--set=' ~ instances_local_cluster,
-            '--name=' ~ instances_local_cluster ~ '-' ~ machine.name,
-            '--hostname=' ~ machine.name,
-            '--directory=' ~ home,
-            '--bridge=' ~ __instances_local_bridge,
-            '--address=' ~ machine.address,
-            '--gateway=' ~ instances_local_subnet ~ '.1',
-            '--cache=' ~ instances_local_cache_address,
-            '--memory=' ~ machine.memory,
-            '--cpus=' ~ machine.cpus,
-          ] + ((machine.release == 'bookworm' or machine.name in __instances_local_answer.upgraded)
-            | ternary([], ['--unified'])) + (['--cgroup2-only'] if machine.cgroups == 'v2' else []),
-          'properties': {
-            'Delegate': 'yes',
-            'MemoryMax': machine.memory,
-            'CPUQuota': ((machine.cpus | float * 100) | round | int) ~ '%',
-            'TasksMax': 'infinity',
-            'RestartForceExitStatus': '133',
-          },
-        }) -%}
-  {%- endfor -%}
-  {{- processes -}}
+# What the module local_processes runs.
+__instances_local_processes: "{{ __instances_local_machines | aurora.cluster._local_processes(__instances_local_set, __instances_local_answer.upgraded) }}"

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 import yaml
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, DAEMONS, SERVICES
+from ansible_collections.aurora.cluster.plugins.plugin_utils._role_variables import read_role_files
 
 ROOT = Path(__file__).parents[3]
 ENTRY_POINTS = {"main", "look", "install", "configure", "uninstall"}
@@ -25,7 +26,7 @@ def test_a_role_has_the_entry_points_that_playbooks_call(component):
 
 @pytest.mark.parametrize("component", DAEMONS)
 def test_the_plan_can_see_whether_a_daemon_is_deployed(component):
-    about = load(f"roles/{component}/vars/main.yml")[f"__{component}_about"]
+    about = read_role_files(component, "vars")[f"__{component}_about"]
     assert COMPONENTS[component].port_setting, "a card with units needs port_setting"
     assert {"settings", "ask"} <= about.keys(), f"__{component}_about needs settings and ask"
 

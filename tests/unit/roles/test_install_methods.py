@@ -102,5 +102,5 @@ def test_the_scheduler_has_a_library_of_its_own_beside_clusterd():
     )
     java = value("aurora_scheduler", "__aurora_scheduler_java", **given, aurora_scheduler_release="0.25.0")
     assert java["MESOS_NATIVE_JAVA_LIBRARY"] == "/usr/lib/mesos-java/lib/libmesos.so"
-    embedded = value("aurora_scheduler", "__aurora_scheduler_java", **given)
+    embedded = value("aurora_scheduler", "__aurora_scheduler_path", **given)
     assert embedded["PATH"].startswith("/usr/lib/mesos-java/bin:")

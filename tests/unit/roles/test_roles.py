@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 import yaml
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
+from ansible_collections.aurora.cluster.plugins.plugin_utils._role_variables import read_role_files
 
 ROLES_DIR = Path(__file__).parents[3] / "roles"
 ROLES = sorted(path.name for path in ROLES_DIR.iterdir() if path.is_dir())
@@ -113,7 +114,7 @@ def names_of(tasks) -> set[str]:
 
 @pytest.mark.parametrize("role", ROLES)
 def test_every_name_in_a_role_starts_with_the_role_s(role):
-    names = set(defaults_of(role)) | set(load(role, "vars/main.yml"))
+    names = set(defaults_of(role)) | set(read_role_files(role, "vars"))
     for file in (ROLES_DIR / role / "tasks").glob("*.yml"):
         names |= names_of(yaml.safe_load(file.read_text(encoding="utf-8")) or [])
     assert sorted(name for name in names if not name.startswith((f"{role}_", f"__{role}_"))) == []

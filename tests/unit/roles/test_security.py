@@ -21,7 +21,7 @@ def value(role: str, name: str, **given):
     """One of a role's internal variables, as it comes out of what an inventory gives."""
     loader = DataLoader()
     variables = loader.load_from_file(str(ROLES / role / "vars/main.yml"), trusted_as_template=True)
-    return Templar(loader, variables={**variables, **given}).template(variables[name])
+    return Templar(loader, variables={**variables, **given}).template(trust_as_template(f"{{{{ {name} }}}}"))
 
 
 @pytest.mark.parametrize("given", [{}, {"aurora_cluster_secrets_directory": ""}])
@@ -37,7 +37,7 @@ def test_executors_alone_have_the_login_for_announcing(group, there):
         "_common_secrets": {"executors": "hush"},
         "_common_credentials": {},
     }
-    files = value("_common", "_common_machine_files", group_names=[group], **known)
+    files = value("_common", "_common_machine_files | aurora.cluster._files", group_names=[group], **known)
     found = files.get("/etc/aurora-cluster/aurora-executor-zookeeper.json")
     assert bool(found) == there
     if found:
@@ -49,12 +49,15 @@ def test_executors_alone_have_the_login_for_announcing(group, there):
     ("options", "closed"),
     [
         ({"ssl.keyStore.password": "hush"}, {"group": "zk", "mode": "0640", "secret": True}),
-        ({"maxClientCnxns": 60}, {}),
+        ({"maxClientCnxns": 60}, {"group": "root", "mode": "0644", "secret": False}),
     ],
 )
 def test_a_password_among_zookeeper_s_options_is_its_daemon_s_alone(options, closed):
     given = {"zookeeper_options": options, "zookeeper_group": "zk", "_common_secured": False}
-    assert value("zookeeper", "__zookeeper_closed", **given) == closed
+    settings = (
+        "__zookeeper_files | selectattr('template', 'defined') | selectattr('template', 'eq', 'zoo.cfg.j2') | first"
+    )
+    assert {key: value("zookeeper", f"({settings}).{key}", **given) for key in closed} == closed
 
 
 def test_nobody_else_reads_the_digests_of_secrets(tmp_path):

@@ -15,7 +15,8 @@ ROOT = Path(__file__).parents[4]
 UNITS = [
     (component, unit)
     for component in COMPONENTS
-    for unit in re.findall(r"\bunit: (\S+\.service)", (ROOT / f"roles/{component}/vars/main.yml").read_text())
+    for path in sorted(ROOT.glob(f"roles/{component}/vars/**/*.yml"))
+    for unit in re.findall(r"\bunit: (\S+\.service)", path.read_text())
 ]
 
 

@@ -146,5 +146,5 @@ def test_a_value_from_a_vault_is_plain_text(tmp_path, monkeypatch):
 def test_a_role_s_templates_can_read_outside_of_the_role(tmp_path):
     machine = Machine(tmp_path, "hosts_manage: n")
     variables = RoleVariables("hosts", machine.variables, machine.templar)
-    assert variables._work_out("{{ 'hosts_manage' | aurora.cluster._read }}") is False
-    assert variables._work_out("{{ 'reset_data' | aurora.cluster._read }}") is False
+    assert variables._evaluate("{{ 'hosts_manage' | aurora.cluster._read }}") is False
+    assert variables._evaluate("{{ 'reset_data' | aurora.cluster._read }}") is False

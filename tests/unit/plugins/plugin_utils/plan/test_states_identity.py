@@ -64,8 +64,7 @@ def test_an_agent_keeps_what_mesos_knows_it_by(setting, deployed, wanted, change
 
 def test_a_cluster_gets_another_name_only_while_no_scheduler_runs():
     role = yaml.safe_load((Path(__file__).parents[5] / "roles/aurora_scheduler/vars/main.yml").read_text())
-    lists = [value for value in role.values() if isinstance(value, list)]
-    [item] = [item for items in lists for item in items if item.get("setting") == "cluster_name"]
+    [item] = [item for item in role["__aurora_scheduler_identity"] if item["setting"] == "cluster_name"]
     assert "cluster_name" in role["__aurora_scheduler_about"]["settings"]["names"]
     wanted = {"programs": [], "identity": [{**item, "value": "new"}]}
 
@@ -195,7 +194,8 @@ def test_an_agent_gets_its_name_as_an_attribute_and_keeps_its_tasks():
 def test_only_one_operation_replaces_a_kind_of_scheduler(operation, refusals, allowed):
     """The item is the role's own, so that its operation has the name that the playbook gives."""
     roles = Path(__file__).parents[5] / "roles"
-    item = yaml.safe_load((roles / "aurora_scheduler/vars/main.yml").read_text())["__aurora_scheduler_kind_identity"]
+    items = yaml.safe_load((roles / "aurora_scheduler/vars/main.yml").read_text())["__aurora_scheduler_identity"]
+    [item] = [item for item in items if item["setting"] == "kind"]
     item |= {"value": "java", "program": "/usr/sbin/aurora-scheduler"}
     wanted = {"identity": [item], "programs": [{"name": "aurora-scheduler", "version": "0.25.0"}]}
     packages = {"aurora-scheduler": "0.22.0+embedded10"}

@@ -1,0 +1,27 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""What tasks ask of a finished plan."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from ansible_collections.aurora.cluster.plugins.plugin_utils._other_machines import find_given
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import PLAN, plan_hosts
+
+CHANGING = ["repair", "start", "restart", "install", "new"]
+
+
+def select_rows(rows: Iterable[Mapping[str, Any]], **wanted: str | list[str]) -> list[Mapping[str, Any]]:
+    """The filter _rows: return the rows that have these values. A list allows each of its values."""
+    allowed = {key: [values] if isinstance(values, str) else values for key, values in wanted.items()}
+    return [row for row in rows if all(row[key] in values for key, values in allowed.items())]
+
+
+def has_pending_changes(hostvars: Any) -> bool:
+    """The filter _has_pending_changes: tell whether site.yml would change a component, a hosts file, a firewall or a node exporter."""
+    if not isinstance(plan_hosts(hostvars, states=CHANGING), str):  # a text is the pattern for no hosts
+        return True
+    plan = find_given(hostvars, hostvars, PLAN, {})
+    return bool(plan.get("hosts_files") or plan.get("firewalls") or plan.get("node_exporters", {}).get("missing"))
