@@ -8,8 +8,7 @@
   ansible.builtin.import_playbook: _monitored.yml
 
 - name: Gather the remaining facts
-  hosts: "{{ groups['aurora_cluster'] | default([]) | aurora.cluster._unseen(hostvars | default({}), groups, __components, _run_operation | default('')) | list
-    | default('all:!all', true) | aurora.cluster.preloaded }}"
+  hosts: "{{ hostvars | default({}) | aurora.cluster._hosts_to_inspect(groups, __components, __operation) | default('all:!all') | aurora.cluster.preloaded }}"
   gather_facts: false
   # Components differ from machine to machine: in step, the machines would look one component after another.
   strategy: ansible.builtin.free
@@ -17,6 +16,7 @@
   tags: [always]
   vars:
     __components: "{{ _run_components | default('all' | aurora.cluster._components) }}"
+    __operation: "{{ _run_operation | default('') }}"
   tasks:
     # Not one task for each component, because every machine would skip most of them.
     # `components` may come from a fact, which exists only now: so a machine of this play may have nothing to look at.
@@ -25,8 +25,7 @@
         name: aurora.cluster.{{ __component }}
         tasks_from: look
         rolespec_validate: false
-      loop: "{{ ([inventory_hostname] | aurora.cluster._unseen(hostvars, groups, __components, _run_operation | default('')))
-        .get(inventory_hostname, []) }}"
+      loop: "{{ ([inventory_hostname] | aurora.cluster._unseen(hostvars, groups, __components, __operation)).get(inventory_hostname, []) }}"
       loop_control: {loop_var: __component}
 
 - name: Plan the changes
@@ -53,10 +52,13 @@
     # With `restart`, each component has the reason "asked for".
     - name: Plan the changes
       ansible.builtin.set_fact:
-        __aurora_cluster_plan: "{{ hostvars | aurora.cluster.cluster_plan(groups, ansible_play_hosts, __components,
-          dict(__components | product(['requested'])) if _run_restart | default(false) else {}, _run_operation | default(''),
-          _run_operation | default('') == 'resize' and 'resize_gone' | aurora.cluster._read) }}"
+        __aurora_cluster_plan: "{{ hostvars | aurora.cluster.cluster_plan(groups, ansible_play_hosts, __components, **__request) }}"
         __aurora_cluster_planned: "{{ now().timestamp() }}"
+      vars:
+        __request:
+          restart: "{{ dict(__components | product(['requested'])) if _run_restart | default(false) else {} }}"
+          operation: "{{ _run_operation | default('') }}"
+          gone: "{{ _run_operation | default('') == 'resize' and 'resize_gone' | aurora.cluster._read }}"
       run_once: true
 
     - name: Show the plan

@@ -1,9 +1,7 @@
 ---
 # Imported before anything is changed: who names a release of Aurora's own scheduler gets its package, or one message, on this computer.
 - name: Download the Aurora scheduler release
-  hosts: "{{ groups['aurora_scheduler'] | default([]) | map('extract', hostvars | default({})) | selectattr('aurora_scheduler_release', 'defined')
-    | selectattr('aurora_scheduler_release') | unique(attribute='aurora_scheduler_release') | map(attribute='inventory_hostname') | list
-    | default('all:!all', true) | aurora.cluster._with_whole_values }}"
+  hosts: "{{ hostvars | default({}) | aurora.cluster._hosts_with_release(groups) | aurora.cluster._with_whole_values }}"
   gather_facts: false
   strategy: ansible.builtin.linear
   any_errors_fatal: true

@@ -16,8 +16,10 @@
   tasks:
     - name: Update each service on the machine
       ansible.builtin.include_tasks: tasks/member.yml
-      loop: "{{ __aurora_cluster_plan.rows | selectattr('host', 'equalto', inventory_hostname) | selectattr('turn', 'in', ['start', 'roll'])
-        | map(attribute='component') | select('in', 'services' | aurora.cluster._components) }}"
+      loop: "{{ __aurora_cluster_plan.rows | aurora.cluster._rows(host=inventory_hostname, turn=['start', 'roll'], component=__services)
+        | map(attribute='component') }}"
+      vars:
+        __services: "{{ 'services' | aurora.cluster._components }}"
       loop_control: {loop_var: _run_component}
 
     - name: Check that an unchanged load balancer follows its jobs

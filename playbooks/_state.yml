@@ -45,9 +45,7 @@
   ansible.builtin.import_playbook: _monitored.yml
 
 - name: Gather facts about the other components
-  hosts: "{{ groups['aurora_cluster'] | default([]) | aurora.cluster._unseen(hostvars | default({}), groups, 'all' | aurora.cluster._components)
-    | difference((hostvars | default({})).values() | selectattr('__aurora_cluster_daemons.unreachable', 'defined') | map(attribute='inventory_hostname'))
-    | default('all:!all', true) }}"
+  hosts: "{{ hostvars | default({}) | aurora.cluster._hosts_to_inspect(groups, 'all' | aurora.cluster._components, only_reachable=true) }}"
   gather_facts: false
   strategy: ansible.builtin.linear
   become: true
@@ -71,6 +69,6 @@
         __aurora_cluster_status: "{{ groups | aurora.cluster.cluster_status(hostvars, __backups) }}"
       vars:
         # Another role may have a variable of this name, with a value that only its own plays can resolve.
-        __backups: "{{ 'backup_directory' | aurora.cluster._read | default('backups') | expanduser | realpath
-          | aurora.cluster.cluster_backups(groups | aurora.cluster.cluster_name(hostvars)) }}"
+        __directory: "{{ 'backup_directory' | aurora.cluster._read | default('backups') | expanduser | realpath }}"
+        __backups: "{{ __directory | aurora.cluster.cluster_backups(groups | aurora.cluster.cluster_name(hostvars)) }}"
       run_once: true

@@ -26,12 +26,7 @@
       aurora.cluster.show:
         lines: "{{ __remarks }}"
       vars:
-        __remarks: >-
-          {%- set found = hostvars | aurora.cluster._describe_tcp_access(groups) -%}
-          {%- for host in ansible_play_hosts -%}
-          {%-   set _ = found.extend(hostvars[host].__report.remarks | map('regex_replace', '^', host ~ ': ')) -%}
-          {%- endfor -%}
-          {{- found -}}
+        __remarks: "{{ hostvars | aurora.cluster._describe_tcp_access(groups) + ansible_play_hosts | aurora.cluster._audit_remarks(hostvars) }}"
       run_once: true
       when: __remarks | length > 0
 

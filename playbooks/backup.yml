@@ -22,8 +22,7 @@
 
 - name: Lock the cluster
   # A machine that is down is no reason to have no backup. Without somebody who leads there is none.
-  hosts: &answering "aurora_cluster{{ (hostvars | default({})).values() | selectattr('__aurora_cluster_daemons.unreachable', 'defined')
-    | map(attribute='inventory_hostname') | map('regex_replace', '^', ':!') | join }}"
+  hosts: &answering "aurora_cluster{{ hostvars | default({}) | aurora.cluster._unreachable_hosts | map('regex_replace', '^', ':!') | join }}"
   gather_facts: false
   strategy: ansible.builtin.linear # each machine looks at what the others have answered
   any_errors_fatal: true

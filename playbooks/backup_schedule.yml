@@ -20,8 +20,12 @@
     __variables: "{{ {'backup_directory': 'backup_directory' | aurora.cluster._read | expanduser | realpath}
       | combine({'backup_keep': __keep} if __keep else {}) }}"
     __keep: "{{ 'backup_keep' | aurora.cluster._read }}"
-    __command: "{{ [ansible_playbook_python | dirname ~ '/ansible-playbook'] + ansible_inventory_sources | map('regex_replace', '^', '--inventory=')
-      + ['--extra-vars=' ~ __variables | to_json, 'aurora.cluster.backup'] }}"
+    __command: "{{ __words | flatten }}"
+    __words:
+      - "{{ ansible_playbook_python | dirname }}/ansible-playbook"
+      - "{{ ansible_inventory_sources | map('regex_replace', '^', '--inventory=') }}"
+      - --extra-vars={{ __variables | to_json }}
+      - aurora.cluster.backup
     __runs: "{{ __systemd.stdout | default('') in ['initializing', 'starting', 'running', 'degraded', 'maintenance', 'stopping'] }}"
     __kept: [ANSIBLE_CONFIG, ANSIBLE_COLLECTIONS_PATH, ANSIBLE_VAULT_PASSWORD_FILE, CLUSTER]
     __environment: "{{ __kept | zip(query('ansible.builtin.env', *__kept)) | selectattr(1) | map('join', '=') }}"

@@ -15,8 +15,8 @@
   vars: &here
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
     # As a machine of the inventory has it: localhost has no inventory_dir.
-    __directory: "{{ (hostvars[(groups['aurora_cluster'] | default([], true) + ['localhost']) | first].aurora_cluster_packages | default({}, true)).directory
-      | default('', true) }}"
+    __first_machine: "{{ groups['aurora_cluster'] | default([], true) | first | default('localhost') }}"
+    __directory: "{{ hostvars[__first_machine].aurora_cluster_packages.directory | default('', true) }}"
   tasks:
     - name: Check that the bundle directory is set
       ansible.builtin.fail:

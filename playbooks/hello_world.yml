@@ -20,8 +20,7 @@
   gather_facts: false
   become: true # the logins for the daemons of a secured cluster are root's
   vars:
-    __cluster: "{{ groups['aurora_scheduler'] | default([]) | map('extract', hostvars, 'aurora_scheduler_cluster_name') | select('defined') | first
-      | default(groups | aurora.cluster.cluster_name(hostvars)) }}"
+    __cluster: "{{ hostvars | aurora.cluster._scheduler_cluster_name(groups) }}"
     __job: "{{ __cluster }}/www-data/prod/hello"
     __timeout: "{{ 'hello_world_timeout' | aurora.cluster._read }}"
     __task: "{{ __hello.tasks | first }}"
@@ -72,8 +71,8 @@
           ansible.builtin.fail:
             msg: >-
               {{ inventory_hostname }}: {{ __job }} printed no output.
-              {{ ('The job is running on ' ~ __task.host ~ ', but its output could not be read: ' if __hello.tasks | default([]) | length > 0 else '')
-              ~ ansible_failed_result.msg | default('no output') }}.
+              {% if __hello.tasks | default([]) | length > 0 %}The job is running on {{ __task.host }}, but its output could not be read: {% endif -%}
+              {{ ansible_failed_result.msg | default('no output') }}.
               A task that stays PENDING usually needs more CPU, memory or disk than any agent has available. See {{ __page }} for the pending reason, or
               run `aurora job status {{ __job }}` on {{ inventory_hostname }} for the task's events. Then run this playbook again.
               On slow machines, raise hello_world_timeout.
@@ -91,12 +90,13 @@
       vars:
         __route: "{{ hostvars | aurora.cluster._routes(groups) | selectattr('job', 'equalto', 'www-data/prod/hello_web') | first | default({}) }}"
         __instances: "{{ [2, groups['mesos_slave'] | default([]) | length] | min or 2 }}"
+        __example: "{{ lookup('ansible.builtin.file', 'hello_web.aurora', rstrip=false) }}"
       block:
         - name: Launch hello_web and wait until the job is running
           aurora.cluster.aurora_job:
             key: "{{ __cluster }}/{{ __route.job }}"
-            content: "{{ lookup('ansible.builtin.file', 'hello_web.aurora', rstrip=false) | replace('instances=2', 'instances=' ~ __instances)
-              | replace(\"cluster='example'\", \"cluster='\" ~ __cluster ~ \"'\") }}"
+            content: >-
+              {{ __example | replace('instances=2', 'instances=' ~ __instances) | replace("cluster='example'", "cluster='" ~ __cluster ~ "'") }}
             timeout: "{{ __timeout }}"
           register: __web
 

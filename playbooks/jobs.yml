@@ -29,8 +29,7 @@
   become: true # the login for the schedulers of a secured cluster is root's
   vars:
     __scheduler: "{{ groups['aurora_scheduler'] | default([]) | first | default(inventory_hostname) }}"
-    __cluster: "{{ devtools_cluster_name | default(groups['aurora_scheduler'] | default([]) | map('extract', hostvars, 'aurora_scheduler_cluster_name')
-      | select('defined') | first | default(groups | aurora.cluster.cluster_name(hostvars))) }}"
+    __cluster: "{{ devtools_cluster_name | default(hostvars | aurora.cluster._scheduler_cluster_name(groups)) }}"
   tasks:
     # Any machine with the clients will do; one that is dead is left out of what follows.
     - name: Find a reachable machine

@@ -21,8 +21,9 @@
     __chosen: "{{ 'packages_build_machine' | aurora.cluster._read(hostvars[__first]) }}"
     __builder: "{{ __chosen or (groups['devtools'] | default([]) + ['localhost']) | first }}"
     # Its schedulers need a package of their own.
-    __clusterd: "{{ groups['aurora_cluster'] | default([], true) | map('extract', hostvars)
-      | selectattr('aurora_cluster_mesos_distribution', 'defined') | selectattr('aurora_cluster_mesos_distribution', 'equalto', 'clusterd') | length > 0 }}"
+    __clusterd: "{{ 'clusterd' in groups['aurora_cluster'] | default([], true) | map('extract', hostvars, 'aurora_cluster_mesos_distribution')
+      | select('defined') }}"
+    __cache: "{{ lookup('ansible.builtin.env', 'XDG_CACHE_HOME') | default('~/.cache', true) | expanduser }}"
     __outcome: "{{ __packages.stdout | from_json }}"
   tasks:
     - name: Check that the build machine is in the inventory
@@ -37,13 +38,19 @@
           named: "{{ __named | length > 0 }}"
           # -B: compiled Python files would go into the collection.
           command: ["{{ ansible_playbook_python }}", -B, "{{ playbook_dir }}/../embedded/packages.py"]
-          options: "{{ ['--downloads=' ~ (lookup('ansible.builtin.env', 'XDG_CACHE_HOME') | default('~/.cache', true) | expanduser) ~ '/aurora-cluster']
-            + (['--java'] if __clusterd else []) }}"
+          options: "{{ ['--downloads=' ~ __cache ~ '/aurora-cluster'] + (['--java'] if __clusterd else []) }}"
 
     - name: Build the packages
       ansible.builtin.command:
-        argv: "{{ __aurora_cluster_build.command + ['build', __aurora_cluster_build.directory] + __aurora_cluster_build.options
-          + (['--elsewhere'] if __chosen not in ('', 'localhost') else []) + (['--check'] if ansible_check_mode else []) }}"
+        argv: "{{ __argv | flatten }}"
+      vars:
+        __argv:
+          - "{{ __aurora_cluster_build.command }}"
+          - build
+          - "{{ __aurora_cluster_build.directory }}"
+          - "{{ __aurora_cluster_build.options }}"
+          - "{{ ['--elsewhere'] if __chosen not in ('', 'localhost') else [] }}"
+          - "{{ ['--check'] if ansible_check_mode else [] }}"
       check_mode: false
       register: __packages
       changed_when: __packages.rc == 0 and __outcome.changed

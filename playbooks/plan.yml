@@ -20,8 +20,4 @@
       run_once: true
       when:
         - "'plan_detailed_exitcode' | aurora.cluster._read"
-        - hostvars | aurora.cluster.plan_hosts(states=['repair', 'start', 'restart', 'install', 'new']) is not string
-          or __plan.hosts_files | default([]) | length > 0 or __plan.firewalls | default([]) | length > 0
-          or __plan.node_exporters.missing | default([]) | length > 0
-      vars:
-        __plan: "{{ hostvars.values() | selectattr('__aurora_cluster_plan', 'defined') | map(attribute='__aurora_cluster_plan') | first | default({}) }}"
+        - hostvars | aurora.cluster._has_pending_changes

@@ -46,8 +46,7 @@
         mesos_slave_drain_agents: "{{ __aurora_cluster_machines | aurora.cluster.agent_names(hostvars) }}"
 
 - name: Remove Mesos agents
-  hosts: "{{ (hostvars | default({})).values() | selectattr('__aurora_cluster_machines', 'defined') | map(attribute='__aurora_cluster_machines')
-    | first | default('all:!all') }}"
+  hosts: "{{ hostvars | default({}) | aurora.cluster._chosen_machines }}"
   gather_facts: false
   strategy: ansible.builtin.linear
   any_errors_fatal: true

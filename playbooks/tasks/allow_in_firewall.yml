@@ -6,10 +6,7 @@
     line: "    {{ 'ip6' if ':' in item else 'ip' }} saddr {{ item }} accept"
     insertafter: ^ *iif lo accept$
     validate: /usr/sbin/nft --check --file %s
-  vars:
-    __newcomers: "{{ _run_newcomers | map('extract', hostvars) }}"
-  loop: "{{ (__newcomers | map(attribute='cluster_address', default=[]) | list + __newcomers | map(attribute='ansible_host', default=[]) | list)
-    | flatten | select('match', '([0-9]+[.]){3}[0-9]+$|[0-9a-fA-F]*:[0-9a-fA-F:.]*$') | unique }}"
+  loop: "{{ _run_newcomers | aurora.cluster._machine_addresses(hostvars) }}"
   register: __allowed
   failed_when: __allowed is failed and __allowed.rc | default(0) != 257 # 257: the machine has no rules yet
 

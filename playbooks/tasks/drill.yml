@@ -126,7 +126,12 @@
 
     - name: Record the result
       ansible.builtin.set_fact:
-        __aurora_cluster_drills: "{{ __aurora_cluster_drills | default([]) + [__aurora_cluster_drill | aurora.cluster.drill_result(__before, __after,
-          __aurora_cluster_led | float if __aurora_cluster_drill.led else none,
-          __aurora_cluster_whole | float, __requests.stdout | default(''))] }}"
+        __aurora_cluster_drills: "{{ __aurora_cluster_drills | default([]) + [__aurora_cluster_drill | aurora.cluster.drill_result(**__measured)] }}"
+      vars:
+        __measured:
+          before: "{{ __before }}"
+          after: "{{ __after }}"
+          led: "{{ __aurora_cluster_led | float if __aurora_cluster_drill.led else none }}"
+          whole: "{{ __aurora_cluster_whole | float }}"
+          requests: "{{ __requests.stdout | default('') }}"
       run_once: true

@@ -31,7 +31,5 @@
 - name: Fail if another run holds the lock
   ansible.builtin.include_tasks: refuse.yml
   vars:
-    _run_refusals: "{{ ansible_play_hosts | map('extract', hostvars, '__aurora_cluster_first_lock')
-      | union(ansible_play_hosts | map('extract', hostvars, '__aurora_cluster_lock'))
-      | selectattr('refusal', 'defined') | map(attribute='refusal') | select | unique }}"
+    _run_refusals: "{{ ansible_play_hosts | aurora.cluster._lock_refusals(hostvars) }}"
   when: _run_refusals | length > 0

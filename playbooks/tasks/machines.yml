@@ -5,9 +5,7 @@
     __aurora_cluster_machines: "{{ 'machines' | aurora.cluster._read | aurora.cluster._match_names(__agents) }}"
   vars: &agents
     # Under --limit not every master was looked at.
-    __looks: "{{ groups['mesos_master'] | map('extract', hostvars, 'ansible_facts') | map('aurora.cluster._looks')
-      | selectattr(__known, 'defined') | map(attribute=__known) }}"
-    __known: aurora_cluster_mesos_master.answer.agents
+    __looks: "{{ hostvars | aurora.cluster._looks_of(groups, 'mesos_master') | map(attribute='answer.agents') | select('defined') }}"
     __agents: "{{ (__looks | flatten + groups['mesos_slave'] | default([])) | unique(case_sensitive=true) }}"
   run_once: true
 

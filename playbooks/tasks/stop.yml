@@ -4,8 +4,7 @@
   ansible.builtin.systemd_service:
     name: "{{ item }}.service"
     state: stopped
-  loop: "{{ inventory_hostname | aurora.cluster.cluster_units(groups, hostvars) | reject('in', ['ssh', 'thermos'] + _run_stay | default([]))
-    | reject('match', 'cluster-balancer') | reverse }}"
+  loop: "{{ inventory_hostname | aurora.cluster._units_to_stop(groups, hostvars, _run_stay | default([])) }}"
   when: item ~ '.service' in __there
   vars:
     __there: "{{ ansible_facts | aurora.cluster._looks | dict2items | map(attribute='value.units') | flatten }}"
