@@ -5,80 +5,59 @@
 from __future__ import annotations
 
 import time
+from typing import Any
 
 from ansible.utils.display import Display
 from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Action
+from ansible_collections.aurora.cluster.plugins.plugin_utils._drain_progress import Deadline, Progress, describe_timeout
 
 PAUSE = 2  # seconds between two steps
 TAKING_OVER = 120  # seconds in which another master or scheduler has to lead, or the only one again
 REGISTERING = 20  # seconds that an agent which was just started may take until its master knows it, and what runs there
 
 
-def in_words(left: dict[str, list[str]]) -> str:
-    """Return 'agent1: 2 tasks left (www-data/prod/hello, www-data/prod/web)'."""
-    said = []
-    for agent, tasks in sorted(left.items()):
-        names = ", ".join(sorted({*tasks})[:5]) + (", …" if len({*tasks}) > 5 else "")
-        said.append(
-            f"{agent}: {len(tasks)} task{'s'[: len(tasks) != 1]} left ({names})"
-            if tasks
-            else f"{agent}: waiting for Mesos to confirm the drain"
-        )
-    return "; ".join(said)
-
-
 class ActionModule(Action):
-    def run(self, tmp=None, task_vars=None):
+    def run(self, tmp: None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result = super().run(tmp, task_vars)
-        timeout, began, said, changed = int(self._task.args.get("timeout", 600)), time.monotonic(), "", False
-        led, delayed, overdue = began, 0.0, False  # delayed: seconds for which SLA policies have held the drain back
+        drains = self._task.args.get("state") == "drained" and not self._task.check_mode
+        deadline = Deadline(int(self._task.args.get("timeout", 600)))
+        self.progress = Progress()
+        self.began = self.last_answer = time.monotonic()
         while True:
-            answer = self._execute_module(
-                module_name="aurora.cluster.agent_maintenance",
-                module_args={**self._task.args, "overdue": overdue},
-                task_vars=task_vars,
-            )
-            waited = time.monotonic() - began
-            if answer.pop("absent", False) and time.monotonic() - led < TAKING_OVER:
-                if said != (said := answer["msg"]):
-                    Display().display(f"{waited:4.0f} s: {said}. Retrying for up to {TAKING_OVER} s")
-                time.sleep(PAUSE)
-                continue
-            led = time.monotonic()
-            changed = changed or answer.get("changed", False)
-            result.update(answer, changed=changed)
+            answer, waited = self.take_step(deadline.overdue, task_vars)
+            result.update(answer, changed=result.get("changed", False) or answer.get("changed", False))
             unknown = answer.get("unknown") or []
-            comes = self._task.args.get("state") == "drained" and waited < REGISTERING and not self._task.check_mode
-            if answer.get("failed") or not (answer.get("left") or (unknown and comes)):
+            may_register = unknown and drains and waited < REGISTERING
+            if answer.get("failed") or not (answer.get("left") or may_register):
                 if unknown:
                     Display().warning(
                         f"No agent is registered as {', '.join(unknown)}, so there is nothing to change in Mesos."
                     )
                 break
             held = answer.get("held") or []
-            if held and "overridden" not in result:
-                delayed = waited
-                if overdue:
-                    result["overridden"] = held
-                    Display().warning(
-                        f"SLA policies delayed the drain for more than {timeout} s, so it goes on against them: {'; '.join(held)}. "
-                        "To stop instead, set mesos_slave_drain_strict_sla: true."
-                    )
-                overdue = waited > timeout
-            if waited > delayed + timeout:
-                result.update(
-                    failed=True,
-                    msg=(
-                        f"Timed out after {timeout} s waiting for the drain to finish. {in_words(answer['left'])}. The drain is still in progress: "
-                        "run the same command again to keep waiting, or cancel it with aurora.cluster.undrain."
-                    ),
-                )
+            deadline.note_held(held, waited)
+            if deadline.has_passed(waited):
+                result.update(failed=True, msg=describe_timeout(deadline.timeout, answer["left"]))
                 break
-            waiting_for = f". Waiting for the SLA policy of {'; '.join(held)}" if held and not overdue else ""
-            if answer["left"] and said != (said := in_words(answer["left"]) + waiting_for):
-                limit = timeout if waiting_for else round(delayed) + timeout
-                Display().display(f"{waited:4.0f} s of {limit} s: {said}")
+            self.progress.show_tasks(answer["left"], held, waited, deadline)
             time.sleep(PAUSE)
-        if self._task.args.get("state") == "drained" and not self._task.check_mode:
-            result["waited"] = round(time.monotonic() - began, 1)
+        if deadline.overridden:
+            result["overridden"] = deadline.overridden
+        if drains:
+            result["waited"] = round(time.monotonic() - self.began, 1)
         return result
+
+    def take_step(self, overdue: bool, task_vars: dict[str, Any] | None) -> tuple[dict[str, Any], float]:
+        """Run the module, and repeat it while no master or scheduler leads. Return its answer, and the seconds since the start."""
+        while True:
+            answer = self._execute_module(
+                module_name="aurora.cluster.agent_maintenance",
+                module_args={**self._task.args, "overdue": overdue},
+                task_vars=task_vars,
+            )
+            waited = time.monotonic() - self.began
+            if not answer.pop("absent", False) or time.monotonic() - self.last_answer >= TAKING_OVER:
+                self.last_answer = time.monotonic()
+                return answer, waited
+            self.progress.show_no_leader(answer["msg"], waited, TAKING_OVER)
+            time.sleep(PAUSE)
