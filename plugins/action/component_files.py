@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Writes, or removes, the files of a component as its role describes it; which units are too many, component_facts has seen."""
+"""Turns a role's description of a component into the options of the module component_files.
+
+A task without `role` or `about` names its files itself, and goes straight to the module. For all others, `choose_files` lists the cases.
+"""
 
 from __future__ import annotations
 
@@ -29,6 +32,18 @@ def list_files_with_address(component: Component, seen: dict[str, Any]) -> Files
     return found
 
 
+def choose_files(component: Component, seen: dict[str, Any], task: dict[str, Any]) -> dict[str, Any] | None:
+    """Return the module's options for what a task asks, or None if there is nothing to do. `seen` is the component's fact."""
+    if task.get("address_only"):  # the machine has a new address
+        files = list_files_with_address(component, seen)
+        return {"files": packed(files)} if files else None
+    if task.get("state") != "absent":  # deploy the component
+        return component.to_write(seen)
+    if "paths" in task:  # remove these paths, if they are the component's, and keep the rest
+        return {"claim": component.claim()}
+    return component.to_remove(seen)  # remove the whole component
+
+
 class ActionModule(ComponentAction):
     def run(self, tmp: None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         super().run(tmp, task_vars)
@@ -38,19 +53,20 @@ class ActionModule(ComponentAction):
         if component is None:
             return self._execute_module("aurora.cluster.component_files", options, task_vars=task_vars)
         fact = f"aurora_cluster_{component.about['component']}"
-        facts = {name: seen for name, seen in select_looks(task_vars["ansible_facts"]).items() if name == fact}
-        if not facts:  # else a play has looked at it
-            answer = self.look_at(component, {"others": options.get("others", {})}, task_vars)
-            if answer.get("failed"):
-                return answer
-            facts = answer["ansible_facts"]
-        if options.get("address_only"):
-            if not (files := list_files_with_address(component, facts[fact])):
-                return {"changed": False, "written": []}
-            there: dict[str, Any] = {"files": packed(files)}
-        elif options.get("state") != "absent":
-            there = component.to_write(facts[fact])
-        else:
-            there = {"claim": component.claim()} if "paths" in options else component.to_remove(facts[fact])
-        result = self._execute_module("aurora.cluster.component_files", {**there, **options}, task_vars=task_vars)
-        return {**result, "ansible_facts": facts}
+        look = self.find_look(component, fact, options, task_vars)
+        if look.get("failed"):
+            return look
+        chosen = choose_files(component, look["ansible_facts"][fact], options)
+        if chosen is None:
+            return {"changed": False, "written": []}
+        result = self._execute_module("aurora.cluster.component_files", {**chosen, **options}, task_vars=task_vars)
+        return {**result, "ansible_facts": look["ansible_facts"]}
+
+    def find_look(
+        self, component: Component, fact: str, options: dict[str, Any], task_vars: dict[str, Any]
+    ) -> dict[str, Any]:
+        """Return the result of component_facts. The machine is asked only if no play of this command has asked it."""
+        gathered = select_looks(task_vars["ansible_facts"])
+        if fact in gathered:
+            return {"ansible_facts": {fact: gathered[fact]}}
+        return self.look_at(component, {"others": options.get("others", {})}, task_vars)
