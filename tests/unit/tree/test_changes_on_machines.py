@@ -75,6 +75,7 @@ CODE = {
     "module_utils/_durable.py": "its callers are listed here",
     "module_utils/_hosts/write.py": "a marked block in the hosts file",
     "module_utils/_ownership.py": "the record",
+    "module_utils/_paths.py": "for component_files, which asks _ownership.py",
     "module_utils/_updates/note.py": NAMED,
     "module_utils/_updates/sources.py": "apt's sources, for a release upgrade that the user has asked for",
     "module_utils/_updates/steps.py": NAMED,
