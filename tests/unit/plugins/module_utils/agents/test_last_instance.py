@@ -6,8 +6,8 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
+from ansible_collections.aurora.cluster.plugins.module_utils._agents import last_instance
 from ansible_collections.aurora.cluster.plugins.module_utils._agents.routes import Outlook
-from ansible_collections.aurora.cluster.plugins.modules import route_info
 
 STARTING, READY = Outlook(True, ["instance 1 (STARTING)"], True), Outlook(False, [], False)
 BROKEN, ALONE = STARTING._replace(wait=False), Outlook(True, [], False)
@@ -16,7 +16,7 @@ BROKEN, ALONE = STARTING._replace(wait=False), Outlook(True, [], False)
 @pytest.mark.parametrize(
     ("looks", "given", "said"),
     [
-        ([STARTING, route_info._leader.Absent(), STARTING, READY], {}, ""),
+        ([STARTING, last_instance._leader.Absent(), STARTING, READY], {}, ""),
         ([STARTING, BROKEN], {}, "failed: Last. These instances do not answer"),
         ([BROKEN], {"overload": True}, "Last. Its requests fail"),
         ([ALONE], {}, "Last. Its requests fail"),
@@ -32,10 +32,10 @@ def test_drain_waits_while_there_is_hope(monkeypatch, looks, given, said):
             raise found
         return [("Last.", found)]
 
-    monkeypatch.setattr(route_info, "look_ahead", look_ahead)
-    monkeypatch.setattr(route_info, "PAUSE", 0)
+    monkeypatch.setattr(last_instance, "look_ahead", look_ahead)
+    monkeypatch.setattr(last_instance, "PAUSE", 0)
     module = SimpleNamespace(params={"timeout": 600, "overload": False, **given}, check_mode=False, warn=told.append)
     module.fail_json = lambda msg: told.append(f"failed: {msg}")
-    route_info.prepare_drain(module)
+    last_instance.prepare_drain(module)
     assert left == []
     assert told[0].startswith(said) if said else told == []
