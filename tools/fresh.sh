@@ -15,7 +15,7 @@ create_system() {
   mapfile -t options < <(apt-config dump | sed -nE 's/^(Acquire::(Check-|https?::Proxy).*);$/--aptopt=\1/p')
   PYTHONPATH=collections:roles/instances_local/files .cache/venv/bin/python -B - "$release" >"$place/sources.list" <<'END'
 import sys
-from ansible_collections.aurora.cluster.plugins.plugin_utils._local_machines import local_apt_sources
+from ansible_collections.aurora.cluster.plugins.plugin_utils._local.machines import local_apt_sources
 from check_host import find_archives
 for source in local_apt_sources(find_archives(""), sys.argv[1]):
     print("deb", source["upstream"], source["suite"], *source["components"])

@@ -52,7 +52,7 @@ remains() {
   local bridge
   bridge="$(PYTHONPATH=collections python -c '
 import sys
-from ansible_collections.aurora.cluster.plugins.plugin_utils._local_machines import local_bridge
+from ansible_collections.aurora.cluster.plugins.plugin_utils._local.machines import local_bridge
 print(local_bridge(sys.argv[1]))' "$1")"
   {
     find "/var/lib/aurora-cluster/$1" "/sys/class/net/$bridge" -maxdepth 0

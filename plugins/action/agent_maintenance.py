@@ -8,8 +8,12 @@ import time
 from typing import Any
 
 from ansible.utils.display import Display
-from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Action
-from ansible_collections.aurora.cluster.plugins.plugin_utils._drain_progress import Deadline, Progress, describe_timeout
+from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Action
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.drain_progress import (
+    Deadline,
+    Progress,
+    describe_timeout,
+)
 
 PAUSE = 2  # seconds between two steps
 TAKING_OVER = 120  # seconds in which another master or scheduler has to lead, or the only one again

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible.plugins.action.normal import ActionModule as Normal
-from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Action
+from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Action
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.written import spelling
 
 

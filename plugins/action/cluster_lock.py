@@ -14,7 +14,7 @@ from pathlib import Path
 from ansible import context
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible_collections.aurora.cluster.plugins.module_utils._computer import computer
-from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Action
+from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Action
 
 
 def hidden(pid: int) -> bool:

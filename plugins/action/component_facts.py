@@ -8,7 +8,7 @@ from typing import Any
 
 from ansible.errors import AnsibleActionFail
 from ansible.module_utils.parsing.convert_bool import boolean
-from ansible_collections.aurora.cluster.plugins.plugin_utils._component_action import ComponentAction
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component_action import ComponentAction
 
 
 class ActionModule(ComponentAction):

@@ -11,9 +11,9 @@ from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._look.certificates import DIRECTORY, is_certificate_file
 from ansible_collections.aurora.cluster.plugins.module_utils._new_address import names_address
-from ansible_collections.aurora.cluster.plugins.plugin_utils._component import Component, Files, packed
-from ansible_collections.aurora.cluster.plugins.plugin_utils._component_action import ComponentAction
-from ansible_collections.aurora.cluster.plugins.plugin_utils._looks import select_looks
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import select_looks
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component import Component, Files, packed
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component_action import ComponentAction
 
 AUTHORITY = f"{DIRECTORY}/ca.crt"
 

@@ -6,8 +6,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Action
-from ansible_collections.aurora.cluster.plugins.plugin_utils._output import progress
+from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Action
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.output import progress
 
 
 class ActionModule(Action):

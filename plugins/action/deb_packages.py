@@ -18,8 +18,8 @@ from ansible.errors import AnsibleActionFail
 from ansible.utils.hashing import checksum, checksum_s
 from ansible_collections.aurora.cluster.plugins.module_utils._apt.status import QUERY, list_versions
 from ansible_collections.aurora.cluster.plugins.module_utils._debs import OPTIONS
-from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Action
-from ansible_collections.aurora.cluster.plugins.plugin_utils._output import progress
+from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Action
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.output import progress
 
 # What apt and dpkg say if the machine is at fault, whatever has the packages. For its own refusals, the module returns `remedy`.
 ON_THE_MACHINE = re.compile(

@@ -15,8 +15,8 @@ from ansible_collections.aurora.cluster.plugins.module_utils._logins import (
     has_malformed_login,
     show_address,
 )
-from ansible_collections.aurora.cluster.plugins.plugin_utils import _releases
-from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Action
+from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Action
+from ansible_collections.aurora.cluster.plugins.plugin_utils._packages import releases
 
 OPTIONS = {
     "release": {"type": "str", "required": True},
@@ -25,7 +25,7 @@ OPTIONS = {
 }
 
 
-def obstacle(release: _releases.Release, reason: str) -> str:
+def obstacle(release: releases.Release, reason: str) -> str:
     """Return what a user reads who gets no package: what was asked, why it failed, and the other ways."""
     there = release.path.exists()
     source = release.path if there else show_address(release.url)
@@ -54,10 +54,10 @@ class ActionModule(Action):
         if has_malformed_login(given["url"]):
             raise AnsibleActionFail(f"aurora_scheduler_release_url has a malformed login or port: {ENCODING_ADVICE}.")
         avoid_system_proxies()
-        release = _releases.Release(given["release"], given["url"], given["directory"])
+        release = releases.Release(given["release"], given["url"], given["directory"])
         try:
             kept = release.look() if self._task.check_mode else release.keep()
-        except _releases.Unusable as error:
+        except releases.Unusable as error:
             raise AnsibleActionFail(obstacle(release, str(error))) from None
         except OSError as error:
             raise AnsibleActionFail(

@@ -7,8 +7,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from ansible.utils.display import Display
-from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Action
-from ansible_collections.aurora.cluster.plugins.plugin_utils._output import is_ansibles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Action
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.output import is_ansibles
 
 
 class ActionModule(Action):

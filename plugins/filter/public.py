@@ -4,24 +4,22 @@
 
 from __future__ import annotations
 
-from ansible_collections.aurora.cluster.plugins.plugin_utils import (
-    _archives,
-    _endpoints,
-    _hosts_entries,
-    _local_machines,
-)
-from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Filters
+from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Filters
+from ansible_collections.aurora.cluster.plugins.plugin_utils._hosts import entries
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import endpoints
+from ansible_collections.aurora.cluster.plugins.plugin_utils._local import machines
+from ansible_collections.aurora.cluster.plugins.plugin_utils._packages import archives
 
 
 class FilterModule(Filters):
     def filters(self) -> dict[str, object]:
         return {
-            "builds": _archives.builds,
-            "cluster_members": _endpoints.cluster_members,
-            "members": _endpoints.members,
-            "mesos_zk": _endpoints.mesos_zk,
-            "zk_endpoints": _endpoints.zk_endpoints,
-            "zk_url": _endpoints.zk_url,
-            "hosts_entries": _hosts_entries.hosts_entries,
-            "local_subnet": _local_machines.local_subnet,
+            "builds": archives.builds,
+            "cluster_members": endpoints.cluster_members,
+            "members": endpoints.members,
+            "mesos_zk": endpoints.mesos_zk,
+            "zk_endpoints": endpoints.zk_endpoints,
+            "zk_url": endpoints.zk_url,
+            "hosts_entries": entries.hosts_entries,
+            "local_subnet": machines.local_subnet,
         }

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """What a person reads of an unknown error in our code: the machine, the component, and how to report it.
 
-Modules use `reported`. plugin_utils/_crash_reports.py has the same for the plugins on the controller.
+Modules use `reported`. plugin_utils/_errors/crash_reports.py has the same for the plugins on the controller.
 """
 
 from __future__ import annotations

@@ -15,8 +15,8 @@ from ansible_collections.aurora.cluster.plugins.module_utils._renamed import (
     current,
     tell,
 )
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.summary import machines
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import aligned
-from ansible_collections.aurora.cluster.plugins.plugin_utils._summary import machines
 
 
 def without_userinfo(text: str) -> str:

@@ -10,7 +10,7 @@ import subprocess
 
 import pytest
 import yaml
-from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets
 from layouts.cluster import crashes
 from layouts.inventories import Layout
 from layouts.runs import RUNS, Run

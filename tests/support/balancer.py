@@ -17,7 +17,7 @@ from pathlib import Path
 
 import jinja2
 import yaml
-from ansible_collections.aurora.cluster.plugins.plugin_utils._routes import describe_backends, parse_routes
+from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.routes import describe_backends, parse_routes
 
 # Debian's kazoo, which the watcher uses too.
 sys.path.append("/usr/lib/python3/dist-packages")

@@ -18,7 +18,7 @@ import pytest
 import yaml
 from ansible.parsing.vault import VaultLib, VaultSecret
 from ansible_collections.aurora.cluster.plugins.module_utils._alerts import read_counters
-from ansible_collections.aurora.cluster.plugins.plugin_utils._receivers import (
+from ansible_collections.aurora.cluster.plugins.plugin_utils._monitoring.receivers import (
     alertmanager_settings,
     receiver_secrets,
 )

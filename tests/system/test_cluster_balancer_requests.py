@@ -11,7 +11,7 @@ import ssl
 import subprocess
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets
 from balancer import request, until
 from balancer_traffic import Instance, announced, ask, configured, serving
 

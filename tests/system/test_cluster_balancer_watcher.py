@@ -12,7 +12,7 @@ import time
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils._agents.routes import describe_outages
-from ansible_collections.aurora.cluster.plugins.plugin_utils._routes import parse_routes
+from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.routes import parse_routes
 from balancer import request, until
 from balancer_traffic import ROUTES, Instance, announced, ask, clients, configured, serving
 

@@ -18,8 +18,8 @@ from threading import Thread
 from typing import ClassVar
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.plugin_utils._certificates import certificates
-from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.certificates import certificates
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets
 
 ROOT = Path(__file__).parents[2]
 FILES = ("roles/cluster_monitoring/files/exporter.py", "plugins/module_utils/_look/fetch.py")

@@ -5,7 +5,7 @@ import json
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils._look import fetch, znodes
-from ansible_collections.aurora.cluster.plugins.plugin_utils._replacement import job_plan
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.replacement import job_plan
 from conftest import get, running_cluster, until
 
 JOB = "example/www-data/prod/stays"

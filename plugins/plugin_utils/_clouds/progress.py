@@ -13,7 +13,7 @@ import tempfile
 import threading
 
 from ansible.utils.display import Display
-from ansible_collections.aurora.cluster.plugins.plugin_utils._crash_reports import Action
+from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Action
 
 INTERVAL = 0.5
 

@@ -11,8 +11,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 import yaml
-from ansible_collections.aurora.cluster.plugins.plugin_utils import _mesos
-from ansible_collections.aurora.cluster.plugins.plugin_utils._mesos import SHARED_SOURCE
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import mesos
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.mesos import SHARED_SOURCE
 
 COLLECTION = str(Path(__file__).resolve().parents[3])
 DATA = os.path.join("plugins", "plugin_utils", "_preflight")
@@ -139,4 +139,4 @@ def load_roles(collection=COLLECTION):
 
 def effective_value(variables, defaults, name):
     """Return what a variable is for a machine: as set, or the role's default; None where that is composed later."""
-    return variables[name] if name in variables else defaults.get(name, _mesos.default(name, variables))
+    return variables[name] if name in variables else defaults.get(name, mesos.default(name, variables))

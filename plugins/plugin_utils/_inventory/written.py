@@ -16,7 +16,7 @@ from typing import Any
 
 import yaml
 from ansible import context
-from ansible_collections.aurora.cluster.plugins.plugin_utils._ansible_private import find_origin
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import find_origin
 
 # Between what separates values in YAML, and in a dictionary of an INI file.
 WORD = re.compile(r"[^\s,=\[\]{}\"'#]+")

@@ -9,12 +9,12 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES, PORTLESS
-from ansible_collections.aurora.cluster.plugins.plugin_utils._core_version import core_problem
-from ansible_collections.aurora.cluster.plugins.plugin_utils._extra_vars import require_whole
-from ansible_collections.aurora.cluster.plugins.plugin_utils._other_machines import find_given
+from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.core_version import core_problem
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.other_machines import find_given
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw, telling
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import PLAN
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import NEW
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.extra_vars import require_whole
 
 LEAVING = "aurora_cluster_leaving"
 

@@ -13,9 +13,9 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.module_utils._computer import computer
-from ansible_collections.aurora.cluster.plugins.plugin_utils._endpoints import agent_names
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import agent_names
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import select_looks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
-from ansible_collections.aurora.cluster.plugins.plugin_utils._looks import select_looks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import machines
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import leads
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names

@@ -19,7 +19,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._components import 
     SERVICES,
     UNIT_OF,
 )
-from ansible_collections.aurora.cluster.plugins.plugin_utils._endpoints import quorum
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import quorum
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import aligned, join_names
 
 NEEDED, ALWAYS, NEVER = "needed", "always", "never"

@@ -12,7 +12,7 @@ from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.module_utils._ownership import explain_conflict
-from ansible_collections.aurora.cluster.plugins.plugin_utils._looks import select_looks
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import select_looks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import aligned, grouped
 
 Seen = Mapping[str, Any]

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ansible_collections.aurora.cluster.plugins.plugin_utils._other_machines import find_given
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.other_machines import find_given
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import PLAN, plan_hosts
 
 CHANGING = ["repair", "start", "restart", "install", "new"]

@@ -12,12 +12,13 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from ansible_collections.aurora.cluster.plugins.plugin_utils import _balancer, _routes
+from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing import balancer
+from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing import routes as balancing_routes
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import FOREIGN_ZOOKEEPER
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import InvalidValueError, read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 
-CERTIFICATES = _balancer.CERTIFICATES
+CERTIFICATES = balancer.CERTIFICATES
 # Lines that HAProxy accepts, but that fail for the instances which the watcher adds later -> the remedy.
 STATIC_LINES = {
     r"balance\s+static-rr": "use balance roundrobin",
@@ -32,12 +33,12 @@ def _check_certificates(variables: Mapping[str, Any], loader: Any, expired: list
         yield f"cluster_balancer_redirect is true, but HTTPS is off: set {CERTIFICATES}"
     for written, source in given.items():
         try:
-            name = _balancer.normalize_name(written)
+            name = balancer.normalize_name(written)
             if name in names:
                 raise ValueError(f"this is another spelling of {name}: remove one of them")
             names.add(name)
-            if source != _balancer.AUTHORITY:
-                end = _balancer.load_certificate(name, source, loader)[1]
+            if source != balancer.AUTHORITY:
+                end = balancer.load_certificate(name, source, loader)[1]
                 if end < datetime.datetime.now(datetime.timezone.utc):
                     expired.append(f"{CERTIFICATES}: {written}: the certificate expired on {end:%F}: renew it")
         except ValueError as error:
@@ -85,7 +86,7 @@ def check_own_addresses(variables: Mapping[str, Any], own: list[str] | None, hos
 def _check_announcing(variables: Mapping[str, Any]) -> Iterator[str]:
     where = "aurora_scheduler_options: thermos_executor_flags"
     try:
-        flags = _routes.read_executor_flags(variables.get("aurora_scheduler_options"))
+        flags = balancing_routes.read_executor_flags(variables.get("aurora_scheduler_options"))
     except ValueError as error:
         yield f"{where} cannot be split into flags ({error}): correct its quotes"
         return
@@ -94,14 +95,14 @@ def _check_announcing(variables: Mapping[str, Any]) -> Iterator[str]:
 
 
 def check_balancers(
-    hosts: Mapping[str, Any], groups: _routes.Groups, loader: Any, problems: Problems, warnings: Problems
+    hosts: Mapping[str, Any], groups: balancing_routes.Groups, loader: Any, problems: Problems, warnings: Problems
 ) -> None:
-    balancers = groups.get(_routes.GROUP, [])
+    balancers = groups.get(balancing_routes.GROUP, [])
     versions = set()
     for host in balancers:
         expired: list[str] = []
         with contextlib.suppress(InvalidValueError):  # the check of values reports it
-            routes, found = _routes.parse_routes(read(hosts[host], _routes.ROUTES))
+            routes, found = balancing_routes.parse_routes(read(hosts[host], balancing_routes.ROUTES))
             versions.add(json.dumps(routes))
             found += _check_certificates(hosts[host], loader, expired)
             for check in (_check_addresses, _check_proxies, _check_backend_lines):
@@ -112,18 +113,20 @@ def check_balancers(
         for text in expired:
             warnings.add(text, host)
     if len(versions) > 1:
-        problems.add(f"group {_routes.GROUP}: members disagree on {_routes.ROUTES}: set one value for the whole group")
-    if balancers and _routes.list_tcp_routes(hosts[balancers[0]]):
+        problems.add(
+            f"group {balancing_routes.GROUP}: members disagree on {balancing_routes.ROUTES}: set one value for the whole group"
+        )
+    if balancers and balancing_routes.list_tcp_routes(hosts[balancers[0]]):
         for host in groups.get("aurora_cluster", []):
-            if host in hosts and not _routes.list_addresses(host, hosts[host]):
+            if host in hosts and not balancing_routes.list_addresses(host, hosts[host]):
                 problems.add(
-                    f"no IP address is configured, but a TCP route in {_routes.ROUTES} admits machines by their addresses: set cluster_address",
+                    f"no IP address is configured, but a TCP route in {balancing_routes.ROUTES} admits machines by their addresses: set cluster_address",
                     host,
                 )
     has_ensemble = groups.get("zookeeper") or groups.get("aurora_scheduler")
     if balancers and not has_ensemble and not any(FOREIGN_ZOOKEEPER in variables for variables in hosts.values()):
         problems.add(
-            f"group {_routes.GROUP} needs ZooKeeper: add a host to the group zookeeper, or set {FOREIGN_ZOOKEEPER}"
+            f"group {balancing_routes.GROUP} needs ZooKeeper: add a host to the group zookeeper, or set {FOREIGN_ZOOKEEPER}"
         )
     for host in groups.get("aurora_scheduler", []) if balancers else []:
         for text in _check_announcing(hosts[host]):

@@ -35,7 +35,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.variable
     check_names,
     check_role_variables,
 )
-from ansible_collections.aurora.cluster.plugins.plugin_utils._warnings import warn
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import warn
 
 
 def inventory_problems(hostvars, groups, chosen):

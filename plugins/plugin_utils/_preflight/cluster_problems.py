@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.aurora.cluster.plugins.plugin_utils._core_version import core_problem
+from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.core_version import core_problem
 from jinja2 import pass_context
 
 

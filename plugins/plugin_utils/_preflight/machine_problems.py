@@ -18,7 +18,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import f
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.machines import check_answer, check_machine
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.names import READ, left_out
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
-from ansible_collections.aurora.cluster.plugins.plugin_utils._warnings import warn
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import warn
 
 
 def machine_problems(hostvars, groups, hosts=None, seen=None):

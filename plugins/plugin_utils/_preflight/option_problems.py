@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.aurora.cluster.plugins.plugin_utils._drain_settings import CAREFUL
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.drain_settings import CAREFUL
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import cluster_hosts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain_variables
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import find_problems
@@ -22,7 +22,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.options 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.run import list_running_playbooks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.variables import check_names
-from ansible_collections.aurora.cluster.plugins.plugin_utils._warnings import warn
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import warn
 
 
 def find_option_problems(hostvars: Any, groups: Mapping[str, list[str]]) -> list[str]:

@@ -12,8 +12,7 @@ from collections import defaultdict
 
 from ansible_collections.aurora.cluster.plugins.module_utils import _debs
 from ansible_collections.aurora.cluster.plugins.module_utils._logins import hide_logins
-from ansible_collections.aurora.cluster.plugins.plugin_utils import _archives, _mesos
-from ansible_collections.aurora.cluster.plugins.plugin_utils._deb_control import BadPackage, package_of
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import mesos
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import (
     RELEASE,
     programs,
@@ -21,6 +20,8 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups i
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import effective_value
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
+from ansible_collections.aurora.cluster.plugins.plugin_utils._packages import archives
+from ansible_collections.aurora.cluster.plugins.plugin_utils._packages.deb_control import BadPackage, package_of
 
 # Of <role>_package_source.
 SOURCE_KEYS = {"url", "suites", "components", "signed_by", "directory", "deb", "checksum"}
@@ -149,7 +150,7 @@ def wanted_version(variables, defaults, prefix):
         return None, "", None
     checksum, builds = effective("archive_checksum"), variables.get("aurora_cluster_builds")
     if not checksum and isinstance(builds, str):
-        checksum = _archives.built(builds, _archives.product_of(prefix), "checksum")
+        checksum = archives.built(builds, archives.product_of(prefix), "checksum")
     return effective("archive_directory"), f"{prefix}_archive_checksum", checksum
 
 
@@ -190,7 +191,7 @@ def source_problems(variables, defaults, prefix, shared=False):
     if method == "package":
         name = f"{prefix}_package_source"
         if shared and name not in variables:
-            name = _mesos.source_variable(prefix, variables)
+            name = mesos.source_variable(prefix, variables)
         source = variables.get(name, effective("package_source"))
         problems = package_problems(name, source, effective, prefix, advise_build(name, variables))
         yield from (hide_logins(problem, source) for problem in problems)
@@ -212,11 +213,11 @@ def advise_build(name: str, variables: dict) -> str:
 def archive_problems(variables, effective, prefix):
     name = f"{prefix}_archive_url"
     url, checksum = effective("archive_url"), effective("archive_checksum")
-    directory, product = variables.get("aurora_cluster_builds"), _archives.product_of(prefix)
+    directory, product = variables.get("aurora_cluster_builds"), archives.product_of(prefix)
     if isinstance(directory, Unresolved):
         return
     if not url and directory and product:
-        url, checksum = (_archives.built(directory, product, part) for part in ("url", "checksum"))
+        url, checksum = (archives.built(directory, product, part) for part in ("url", "checksum"))
         if not url:
             yield (
                 f"{name} is not set, and aurora_cluster_builds ({directory}) contains no {product} build: create one with "
@@ -226,7 +227,7 @@ def archive_problems(variables, effective, prefix):
     problems = list(file_problems(name, url, f"{prefix}_archive_checksum", checksum))
     yield from problems
     if not problems and isinstance(url, str) and "://" not in url and not isinstance(checksum, Unresolved):
-        problem = _archives.layout_problem(os.path.expanduser(url), [prefix], variables)
+        problem = archives.layout_problem(os.path.expanduser(url), [prefix], variables)
         if problem:
             yield f"{name} is {problem}"
 
@@ -303,7 +304,7 @@ def directory_problems(variable, directory, package, version, prefix, advice="")
         there = f"{names} but not {package}" if held else "no packages"
         yield f"{variable}: {path} contains {there}: add the {package} package, or change {prefix}_package_name"
     elif not any(fnmatch.fnmatchcase(one, version) for one in held[package]):
-        embedded = version == _mesos.DISTRIBUTIONS[_mesos.DEFAULT].version
+        embedded = version == mesos.DISTRIBUTIONS[mesos.DEFAULT].version
         yield (
             f"{variable}: {path} contains {package} {', '.join(held[package])} but not {version}: "
             f"add that version{' (aurora.cluster.packages builds it)' if embedded else ''}, or change {prefix}_package_version"

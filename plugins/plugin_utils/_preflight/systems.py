@@ -8,8 +8,7 @@ import fnmatch
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.aurora.cluster.plugins.plugin_utils import _mesos
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import reader
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import mesos, reader
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import effective_value
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 
@@ -27,7 +26,7 @@ MESOS_PREFIXES = ("mesos_master", "mesos_slave", "aurora_scheduler_mesos")
 
 
 def check_release(variables: Variables, system: Variables, host: str, problems: Problems, warnings: Problems) -> None:
-    release, name = _mesos.name_release(system), system["name"] or "an unknown operating system"
+    release, name = mesos.name_release(system), system["name"] or "an unknown operating system"
     if release in TESTED:
         return
     admitted = reader.read(variables, GATE)
@@ -48,10 +47,10 @@ def gets_embedded_mesos(variables: Variables, defaults: Variables, prefix: str) 
         effective_value(variables, defaults, f"{prefix}_{part}")
         for part in ("install_method", "package_name", "package_version")
     )
-    embedded = _mesos.DISTRIBUTIONS[_mesos.DEFAULT]
-    if method != "package" or name not in (embedded.package, _mesos.JAVA_LIBRARY):
+    embedded = mesos.DISTRIBUTIONS[mesos.DEFAULT]
+    if method != "package" or name not in (embedded.package, mesos.JAVA_LIBRARY):
         return False
-    if f"{prefix}_package_source" in variables or _mesos.source_variable(prefix, variables) == _mesos.SOURCE:
+    if f"{prefix}_package_source" in variables or mesos.source_variable(prefix, variables) == mesos.SOURCE:
         return bool(version == embedded.version)
     # The shared source may also hold an earlier revision.
     return fnmatch.fnmatchcase(embedded.version, str(version or "*")) or fnmatch.fnmatchcase(

@@ -13,8 +13,8 @@ from ansible.parsing.vault import VaultSecretsContext
 from ansible.playbook import Playbook
 from ansible.playbook.block import Block
 from ansible.vars.manager import VariableManager
-from ansible_collections.aurora.cluster.plugins.plugin_utils._ansible_private import find_playbook_path
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import did_you_mean
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import find_playbook_path
 
 # These need no task that carries them.
 SPECIAL_TAGS = {"all", "always", "never", "tagged", "untagged"}

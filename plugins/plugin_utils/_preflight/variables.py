@@ -8,7 +8,7 @@ import re
 
 from ansible_collections.aurora.cluster.plugins.module_utils import _renamed
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
-from ansible_collections.aurora.cluster.plugins.plugin_utils import _mesos
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import mesos
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import cluster_hosts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import READ_BY_OTHERS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import find_problems
@@ -177,7 +177,7 @@ def check_flags(hosts, groups, known, problems):
             extra = hosts[host].get(f"{daemon}_extra_flags")
             for flag, value in options.items() if isinstance(options, dict) else []:
                 if flag in known.typed[daemon] or not (isinstance(extra, list) and flag in extra):
-                    for text in flag_problems(known, daemon, str(flag), _mesos.chosen(hosts[host]), hosts[host]):
+                    for text in flag_problems(known, daemon, str(flag), mesos.chosen(hosts[host]), hosts[host]):
                         problems.add(f"{name}: {text}", host)
                 if value is None or isinstance(value, (list, dict)) or "\n" in str(value):
                     # Not shown, because it may be credentials.
@@ -218,7 +218,7 @@ def check_isolators(hosts, groups, problems):
         isolation, options = (hosts[host].get(f"mesos_slave_{name}") for name in ("isolation", "options"))
         if isinstance(options, Unresolved) or (isinstance(options, dict) and {"modules", "modules_dir"} & set(options)):
             continue
-        distribution = _mesos.chosen(hosts[host])
+        distribution = mesos.chosen(hosts[host])
         for name in ",".join(map(str, isolation if isinstance(isolation, list) else ())).split(","):
             if name in distribution.fewer_isolators:
                 problems.add(
@@ -232,7 +232,7 @@ def check_isolators(hosts, groups, problems):
                 )
 
 
-def flag_problems(known, daemon, flag, distribution=_mesos.DISTRIBUTIONS[_mesos.DEFAULT], variables=None):
+def flag_problems(known, daemon, flag, distribution=mesos.DISTRIBUTIONS[mesos.DEFAULT], variables=None):
     if flag in known.typed[daemon] and (conflict := find_conflict(flag, known.typed[daemon][flag], variables or {})):
         yield conflict
         return

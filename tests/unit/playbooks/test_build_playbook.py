@@ -8,7 +8,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.plugin_utils import _archives
+from ansible_collections.aurora.cluster.plugins.plugin_utils._packages import archives
 from run_ansible import run_ansible
 
 pytestmark = pytest.mark.ansible
@@ -41,7 +41,7 @@ def build(tmp_path):
 def test_what_is_built_is_kept_for_the_roles(build):
     first = build(PACK.format(program="aurora-scheduler", version=1))
     assert first.returncode == 0, first.stdout
-    place = _archives.built(str(build.builds), "aurora-scheduler", "url")
+    place = archives.built(str(build.builds), "aurora-scheduler", "url")
     assert place.endswith("/aurora-1.tar")
     assert Path(place).is_file()
     # Mesos, from another checkout, comes beside it.
@@ -50,7 +50,7 @@ def test_what_is_built_is_kept_for_the_roles(build):
         "mkdir -p m/bin m/sbin && touch m/sbin/mesos-master m/sbin/mesos-agent m/bin/mesos-log && tar -czf mesos.tgz m"
     )
     assert build(command, **mesos).returncode == 0
-    assert set(_archives.builds(str(build.builds))) == {"aurora-scheduler", "mesos"}
+    assert set(archives.builds(str(build.builds))) == {"aurora-scheduler", "mesos"}
     again = build("true", **mesos)
     assert "changed=0" in again.stdout, again.stdout
 
@@ -74,7 +74,7 @@ def test_a_build_that_comes_to_nothing_gets_one_message(build, command, said):
     run = build(command)
     assert run.returncode == 2
     assert said in " ".join(run.stdout.replace("\\n", " ").split())
-    assert _archives.builds(str(build.builds)) == {}
+    assert archives.builds(str(build.builds)) == {}
 
 
 def test_check_mode_builds_nothing(build):
@@ -98,7 +98,7 @@ def test_an_archive_may_be_named_by_its_whole_path(build, tmp_path):
     command = f"mkdir -p top/bin ../elsewhere && touch top/bin/aurora-scheduler && tar -cf {tmp_path}/elsewhere/aurora-1.tar top"
     run = build(command, build_archives={"aurora-scheduler": pattern})
     assert run.returncode == 0, run.stdout
-    assert set(_archives.builds(str(build.builds))) == {"aurora-scheduler"}
+    assert set(archives.builds(str(build.builds))) == {"aurora-scheduler"}
 
 
 def test_a_command_without_quotes(build):

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from ansible_collections.aurora.cluster.plugins.plugin_utils._extra_vars import remedy
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.extra_vars import remedy
 from run_ansible import run_ansible
 
 ROOT = Path(__file__).parents[3]

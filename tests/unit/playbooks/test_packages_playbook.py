@@ -11,7 +11,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.plugin_utils._deb_control import package_of
+from ansible_collections.aurora.cluster.plugins.plugin_utils._packages.deb_control import package_of
 from run_ansible import run_ansible
 
 pytestmark = pytest.mark.ansible

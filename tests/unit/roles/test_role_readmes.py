@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 import yaml
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
-from ansible_collections.aurora.cluster.plugins.plugin_utils import _archives
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._packages import archives
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import sources
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.variables import (
@@ -58,7 +58,7 @@ def bring_files(variables: dict, controller: Path) -> dict:
             package(name.removesuffix("_package_source"), Path(value["deb"]))
             brought[name] = {**value, "checksum": sources.sha256(value["deb"])}
         elif name.endswith("_archive_url") and str(value).startswith(f"{controller}/"):
-            layouts = [file for files in _archives.LAYOUTS.values() for file in files]
+            layouts = [file for files in archives.LAYOUTS.values() for file in files]
             make_archive(Path(value), *layouts)
             brought[name.replace("_url", "_checksum")] = sources.sha256(value)
     return brought

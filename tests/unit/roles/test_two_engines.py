@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Plan and written files use _quick_templates.py, and tasks use Ansible: both give the same value for every variable of the roles."""
+"""Plan and written files use _roles/quick_templates.py, and tasks use Ansible: both give the same value for every variable of the roles."""
 
 from __future__ import annotations
 
@@ -9,8 +9,11 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
-from ansible_collections.aurora.cluster.plugins.plugin_utils._quick_templates import compile_template, render_template
-from ansible_collections.aurora.cluster.plugins.plugin_utils._role_variables import RoleVariables, read_role_files
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.quick_templates import (
+    compile_template,
+    render_template,
+)
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.variables import RoleVariables, read_role_files
 from jinja2 import UndefinedError
 
 NO_VALUE = "no value"

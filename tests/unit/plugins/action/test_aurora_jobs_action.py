@@ -10,7 +10,7 @@ from urllib.parse import quote, quote_plus
 import pytest
 from ansible.errors import AnsibleActionFail
 from ansible_collections.aurora.cluster.plugins.action.aurora_jobs import read_options
-from ansible_collections.aurora.cluster.plugins.plugin_utils._job_secrets import Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._jobs.secrets import Secrets
 
 
 def test_an_empty_last_part_does_not_mean_the_whole_role():

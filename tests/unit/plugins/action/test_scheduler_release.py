@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.action.scheduler_release import obstacle
-from ansible_collections.aurora.cluster.plugins.plugin_utils import _releases
-from ansible_collections.aurora.cluster.plugins.plugin_utils._releases import Release, Unusable
+from ansible_collections.aurora.cluster.plugins.plugin_utils._packages import releases
+from ansible_collections.aurora.cluster.plugins.plugin_utils._packages.releases import Release, Unusable
 from deb_files import make_deb
 
 NAME = "aurora-scheduler_0.25.0_amd64.deb"
@@ -201,7 +201,7 @@ def test_a_login_goes_only_to_the_server_that_was_named(server, package, tmp_pat
 def test_the_public_server_gets_no_login(server, package, tmp_path, monkeypatch):
     (tmp_path / "netrc").write_text("machine 127.0.0.1 login ann password secret\n")
     monkeypatch.setenv("NETRC", str(tmp_path / "netrc"))
-    monkeypatch.setattr(_releases, "PUBLIC", "127.0.0.1")
+    monkeypatch.setattr(releases, "PUBLIC", "127.0.0.1")
     server.publish(package)
     Release("0.25.0", server.address, str(tmp_path)).keep()
     assert server.logins == [None]

@@ -3,7 +3,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.aurora.cluster.plugins.plugin_utils._directories import component_directories
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.directories import component_directories
 
 MASTER = {"mesos_master_user": "mm", "mesos_master_work_dir": "/data/master"}
 

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils._hosts.seen import machine
-from ansible_collections.aurora.cluster.plugins.plugin_utils._hosts_here import hosts_here
+from ansible_collections.aurora.cluster.plugins.plugin_utils._hosts.here import hosts_here
 from jinja2 import Undefined
 
 
@@ -40,7 +40,7 @@ def test_a_host_that_is_this_computer_is_known(variables, expected):
 def test_a_host_at_an_address_of_this_computer_is_known(monkeypatch):
     """A loopback address stands for one that others reach this computer at."""
     monkeypatch.setattr(
-        "ansible_collections.aurora.cluster.plugins.plugin_utils._hosts_here.is_loopback", lambda _address: False
+        "ansible_collections.aurora.cluster.plugins.plugin_utils._hosts.here.is_loopback", lambda _address: False
     )
     hostvars = {
         "127.0.0.1": {},

@@ -8,7 +8,7 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.aurora.cluster.plugins.action.component_files import AUTHORITY, list_files_with_address
 from ansible_collections.aurora.cluster.plugins.module_utils._new_address import select_files
-from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets
 
 OLD, NEW = "192.0.2.10", "192.0.2.1"
 SETTINGS = 'FLAGS="-ip={0} -quorum={2}"\nLIBPROCESS_IP="{1}"\n'

@@ -12,7 +12,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.plugin_utils._component import packed
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component import packed
 
 ROOT = Path(__file__).parents[4]
 ME = {"owner": pwd.getpwuid(os.geteuid()).pw_name, "group": grp.getgrgid(os.getegid()).gr_name}

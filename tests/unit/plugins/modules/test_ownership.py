@@ -16,8 +16,8 @@ from ansible.module_utils.testing import patch_module_args
 from ansible_collections.aurora.cluster.plugins.module_utils import _ownership
 from ansible_collections.aurora.cluster.plugins.module_utils._ownership import Ownership
 from ansible_collections.aurora.cluster.plugins.modules import component_facts, component_files
-from ansible_collections.aurora.cluster.plugins.plugin_utils._component import packed
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import ownership, states
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component import packed
 from members import fresh
 
 RIGHTS = {"owner": pwd.getpwuid(os.geteuid()).pw_name, "group": grp.getgrgid(os.getegid()).gr_name, "mode": "0644"}

@@ -10,7 +10,7 @@ import threading
 import pytest
 from ansible_collections.aurora.cluster.plugins.modules import security_report
 from ansible_collections.aurora.cluster.plugins.modules.security_report import everywhere
-from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets
 
 
 @pytest.mark.parametrize(

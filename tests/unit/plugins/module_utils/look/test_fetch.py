@@ -11,7 +11,7 @@ import threading
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils._look import ask, fetch
-from ansible_collections.aurora.cluster.plugins.plugin_utils._secrets import Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets
 
 PASSWORD = """a "b' $c%d:e@f é"""
 

@@ -9,8 +9,8 @@ import zipfile
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils._look import scheduler_program
+from ansible_collections.aurora.cluster.plugins.plugin_utils._packages.scheduler_kind import scheduler_kind
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import states
-from ansible_collections.aurora.cluster.plugins.plugin_utils._scheduler_kind import scheduler_kind
 from members import member
 
 START_SCRIPT = (

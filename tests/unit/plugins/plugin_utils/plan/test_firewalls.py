@@ -6,9 +6,9 @@ from __future__ import annotations
 import pytest
 from ansible_collections.aurora.cluster.plugins.action.machine_info import wants_firewall
 from ansible_collections.aurora.cluster.plugins.module_utils._look.firewall import describe_file
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.status import cluster_status
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.firewalls import compare_firewall
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import cluster_plan
-from ansible_collections.aurora.cluster.plugins.plugin_utils._status import cluster_status
 
 WANTED = {"/rules": {"content": "drop\n", "mode": "0600"}, "/unit": {"content": "[Unit]\n", "mode": "0644"}}
 FILES = {"/rules": describe_file(b"drop\n", 0o100600, 0, 0), "/unit": describe_file(b"[Unit]\n", 0o100644, 0, 0)}

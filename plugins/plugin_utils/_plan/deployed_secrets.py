@@ -1,0 +1,156 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Check that the controller has the secrets with which the cluster was deployed. Nothing is generated here.
+
+The ensembles are the witnesses, whatever --limit says. A new machine knows no secrets, and any other machine may have wrong secrets that a run must repair.
+"""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from ansible import constants
+from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
+from ansible_collections.aurora.cluster.plugins.module_utils._look.secret_marks import find_issuer
+from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.balancer import AUTHORITY, CERTIFICATES
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import warn
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import PASSWORDS, Secrets
+
+Groups = Mapping[str, list[str]]
+AGENTS = ("mesos_slave",)
+MOST_AGENTS = 3  # to ask, in an inventory without ensembles
+COPY = "Copy the cluster's secrets directory there from the computer that deployed the cluster, or set the variable to your copy (docs/production.md)"
+
+
+class Witnesses:
+    """What the machines have said about their secrets, to preflight or to the task that asks the others."""
+
+    def __init__(self, hostvars: Any, groups: Groups, asked: Iterable[Mapping[str, Any]] = ()) -> None:
+        self.hostvars, self.groups = hostvars, groups
+        self.asked = {answer["__witness"]: answer for answer in asked}
+
+    def list_members(self, components: Iterable[str]) -> list[str]:
+        return [*dict.fromkeys(host for component in components for host in self.groups.get(component, []))]
+
+    def list_signed_balancers(self) -> list[str]:
+        """Return the balancers that get a certificate from the authority, which also works in a cluster that is not secured."""
+        balancers = self.list_members(["cluster_balancer"])
+        return [host for host in balancers if AUTHORITY in read(self.hostvars[host], CERTIFICATES).values()]
+
+    def get_answer(self, host: str) -> Mapping[str, Any]:
+        answer = self.asked.get(host) or self.hostvars[host].get("_common_machine") or {}
+        return answer.get("deployed_with") or {}
+
+    def list_holders(self) -> list[str]:
+        """Return the machines that are known to have secrets."""
+        return [host for host in self.groups.get("aurora_cluster", []) if self.get_answer(host).get("has_secrets")]
+
+    def find_marks(self, components: Iterable[str]) -> list[tuple[str, secure.Mark]]:
+        found = []
+        for component in components:
+            for host in self.groups.get(component, []):
+                if mark := self.get_answer(host).get("marks", {}).get(component):
+                    found.append((host, secure.read(mark)))
+        return found
+
+    def choose_marks(self) -> list[tuple[str, secure.Mark]]:
+        """Return the marks of the ensembles. The agents' marks count only if all members were asked in vain."""
+        if marks := self.find_marks(ENSEMBLES):
+            return marks
+        all_asked = all(host in self.asked or self.get_answer(host) for host in self.list_members(ENSEMBLES))
+        return self.find_marks(AGENTS) if all_asked else []
+
+
+def choose_directory(directory: str, only_looks: bool) -> str:
+    """The filter _choose_secrets: return the directory from which a play takes its secrets.
+
+    Describing a component generates missing secrets. A play that only looks, on a controller without any, puts them where Ansible deletes them.
+    """
+    if only_looks and not any(os.path.lexists(Secrets(directory).path(name)) for name in (*PASSWORDS, "ca.crt")):
+        return os.path.join(constants.DEFAULT_LOCAL_TMP, "secrets")
+    return directory
+
+
+def list_witnesses(hostvars: Any, groups: Groups, source: Mapping[str, Any]) -> list[str]:
+    """The filter _secret_witnesses: return the machines that have yet to be asked. source is _common_secrets_source."""
+    if source["replacing"]:
+        return []
+    known = Witnesses(hostvars, groups)
+    hosts = [] if source["level"] == "tls" else known.list_signed_balancers()
+    if source["level"] != "none" and not known.find_marks(ENSEMBLES):
+        hosts += known.list_members(ENSEMBLES) or known.list_members(AGENTS)[:MOST_AGENTS]
+    return [host for host in dict.fromkeys(hosts) if not known.get_answer(host)]
+
+
+def _describe_difference(store: Secrets, mark: secure.Mark) -> str:
+    """Return how the controller's secrets differ from a mark, or "" if they match."""
+    if missing := store.missing():
+        return f"lacks the passwords {', '.join(missing)}"
+    if mark.secrets != store.identity():
+        return "has other passwords, or aurora_cluster_secrets has"
+    if mark.authority and store.data("ca.crt") is None:
+        return "lacks the CA certificate, ca.crt"
+    if mark.authority and mark.authority not in store.identify_authority().values():
+        return "has another CA certificate in ca.crt"
+    return ""
+
+
+def _compare_marks(store: Secrets, marks: list[tuple[str, secure.Mark]]) -> str:
+    differences = {mark: _describe_difference(store, mark) for mark in {mark for _host, mark in marks}}
+    if not (differing := {host: differences[mark] for host, mark in marks if differences[mark]}):
+        return ""
+    return (
+        f"This controller does not have the secrets that are deployed on {join_names([*differing])}: {store.directory} "
+        f"(aurora_cluster_secrets_directory) {next(iter(differing.values()))}. {COPY}. "
+        "To replace the secrets, or to complete an interrupted replacement, run aurora.cluster.rotate."
+    )
+
+
+def _compare_issuers(store: Secrets, known: Witnesses) -> str:
+    for host in known.list_signed_balancers():
+        issuers = known.get_answer(host).get("issuers", {})
+        if issuers and find_issuer(store.read("ca.crt") or "") not in issuers.values():
+            return (
+                f"This controller does not have the CA that signed the certificate of the balancer {host}: {store.directory} "
+                f"(aurora_cluster_secrets_directory) has another ca.crt, or none. {COPY}. "
+                f"To replace the CA, delete {' and '.join(issuers)} on the balancers first."
+            )
+    return ""
+
+
+def compare_secrets(hostvars: Any, groups: Groups, source: Mapping[str, Any], asked: Iterable[Any] = ()) -> str:
+    """The filter _compare_secrets: return why this controller must not change the cluster, or "". asked: the witnesses' results."""
+    if source["replacing"]:
+        return ""
+    known, store = Witnesses(hostvars, groups, asked), Secrets(source["directory"], source["given"])
+    marks = [] if source["level"] == "none" else known.choose_marks()
+    if not marks and (silent := [host for host in known.asked if not known.get_answer(host)]):
+        doubt = (
+            f"Cannot check that this controller has the cluster's secrets, because {join_names(silent)} did not answer."
+        )
+        if holders := known.list_holders():
+            return f"{doubt} The run could replace the secrets on {join_names(holders)}. Run the command again when a member of an ensemble answers."
+        warn(doubt)
+    try:
+        problem = _compare_marks(store, marks)
+        return problem if problem or any(mark.authority for _host, mark in marks) else _compare_issuers(store, known)
+    except (OSError, ValueError) as error:
+        return f"Cannot read the secrets in {store.directory} (aurora_cluster_secrets_directory): {error}."
+
+
+def describe_other_secrets(hostvars: Any, groups: Groups, host: str) -> str:
+    """Return why a run with the variables of this host would be refused for its secrets, or ""."""
+    variables = hostvars[host]
+    beside_inventory = os.path.join(variables.get("inventory_dir") or ".", ".secrets")
+    source = {
+        "level": variables.get("aurora_cluster_security", "none"),
+        "directory": variables.get("aurora_cluster_secrets_directory") or beside_inventory,
+        "given": variables.get("aurora_cluster_secrets"),
+        "replacing": False,
+    }
+    return compare_secrets(hostvars, groups, source)

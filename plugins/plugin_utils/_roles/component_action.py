@@ -1,0 +1,95 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""What the actions that look at components and write their files share: options put together from a role's description of a component."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible.utils.display import Display
+from ansible_collections.aurora.cluster.plugins.module_utils._renamed import tell
+from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Action
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import MARK, name_command
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.blockers import (
+    find_blockers,
+    find_untimely_certificates,
+)
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component import Component, Files
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.description import expand_description, expand_files
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.variables import RoleVariables
+
+
+def component_looks(answer: dict[str, Any]) -> list[dict[str, Any]]:
+    """Return the facts about components; Ansible adds facts of its own, such as the Python that it found."""
+    return [seen for name, seen in answer.get("ansible_facts", {}).items() if name.startswith("aurora_cluster_")]
+
+
+class ComponentAction(Action):
+    def deprecate(self, *options: str) -> None:
+        """Warn of options that only this collection's own actions need."""
+        for option in options:
+            if option in self._task.args:
+                tell(
+                    f"the option {option} of {self._task.action} is for internal use by this collection only",
+                    Display().deprecated,
+                )
+
+    def read_description(self, variables: RoleVariables, component: str) -> dict[str, Any]:
+        """Return the options about, machine and others as the component's role has them; UndefinedError or AnsibleError where one has no value."""
+        about = "_common_about" if "_common_about" in variables else f"__{component}_about"
+        return {
+            "about": expand_description(variables[about], variables.lookup),
+            "machine": expand_description(variables["_common_machine_wide"], variables.lookup),
+            "others": plain(variables["_common_others"]),
+        }
+
+    def read_files(self, variables: RoleVariables, name: str) -> Files:
+        """Return the files that a variable of a role lists."""
+        return plain(expand_files(variables[name], variables.lookup))
+
+    def build_component(
+        self, given: dict[str, Any], task_vars: dict[str, Any]
+    ) -> tuple[Component | None, dict[str, Any]]:
+        """Return the component that the options role, or about and machine, describe, if any is given, and the other options."""
+        options = dict(given)
+        if role := options.pop("role", None):
+            variables = RoleVariables(role, {**task_vars, "_common_machine": self.machine(task_vars)}, self._templar)
+            options = {**self.read_description(variables, role), **options}
+        about, machine = options.pop("about", None), options.pop("machine", None) or {}
+        if about is None:
+            return None, options
+
+        def read(source: str) -> str:
+            lookup = self._shared_loader_obj.lookup_loader.get(
+                "aurora.cluster.brought_file", loader=self._loader, templar=self._templar
+            )
+            return lookup.run([source], task_vars)[0]
+
+        nothing: dict[str, Any] = {"files": {}, "directories": {}, "identity": [], "mark": ""}
+        return Component(about, {**nothing, **machine}, read), options
+
+    def machine(self, task_vars: dict[str, Any]) -> dict[str, Any]:
+        """Return what the machine is, which it is asked for where the preflight checks have not."""
+        if "_common_machine" in task_vars:
+            return task_vars["_common_machine"]
+        names = {"names": [task_vars["inventory_hostname"]]}
+        return self._execute_module("aurora.cluster.machine_info", names, task_vars=task_vars)
+
+    def look_at(
+        self, component: Component | None, options: dict[str, Any], task_vars: dict[str, Any]
+    ) -> dict[str, Any]:
+        """Return the result of the module component_facts, with the wanted state and the blockers, which stay on the controller."""
+        if component:
+            options = {**component.to_look_at(), **options}
+        answer = self._execute_module("aurora.cluster.component_facts", options, task_vars=task_vars)
+        for seen in component_looks(answer):
+            seen[MARK] = name_command()
+        if component:
+            for seen in component_looks(answer):
+                seen["wanted"] = component.wanted()
+                files = {path: file for files in component.files.values() for path, file in files.items()}
+                clock_offset = task_vars.get("_common_machine", {}).get("clock_offset", 0)
+                answer["objections"] = find_blockers(component.about, seen)
+                answer["objections"] += find_untimely_certificates(files, seen, clock_offset)
+        return answer

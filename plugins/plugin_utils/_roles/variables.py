@@ -1,0 +1,121 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""A role's variables on one machine, for actions that describe a component outside of the role's tasks.
+
+Each variable is evaluated once. The roles' own templates go to _roles/quick_templates.py, and what a user sets goes through Ansible.
+"""
+
+from __future__ import annotations
+
+import functools
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from pathlib import Path
+from typing import Any
+
+from ansible.errors import AnsibleError
+from ansible.parsing.dataloader import DataLoader
+from ansible.template import Templar, trust_as_template
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import defaults
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.quick_templates import (
+    NoValue,
+    compile_template,
+    render_template,
+)
+
+ROLES = Path(__file__).parents[3] / "roles"
+REFERENCE = re.compile(r"\{\{ (\w+) \}\}")
+# What all machines have in common, and would take as long as there are machines.
+SHARED = ("groups", "hostvars")
+
+
+@functools.cache
+def read_role_files(role: str, kind: str) -> dict[str, Any]:
+    """Return a role's `defaults` or `vars`, from main.yml or from the files in main/."""
+    place = ROLES / role / kind
+    found: dict[str, Any] = {}
+    for path in sorted([*place.glob("main.yml"), *place.glob("main/*.yml")]):
+        found.update(DataLoader().load_from_file(str(path), cache="none", trusted_as_template=True) or {})
+    return found
+
+
+def _is_template(value: Any) -> bool:
+    return isinstance(value, str) and ("{{" in value or "{%" in value)
+
+
+class RoleVariables(Mapping[str, Any]):
+    """given: what a task would see without the role; templar: Ansible's, of that task.
+
+    A variable without a value is NoValue and no error yet, because a template asks for all names in it.
+    """
+
+    def __init__(self, role: str, given: Mapping[str, Any], templar: Templar) -> None:
+        place = str(ROLES / role)
+        defaults, own = (
+            {**read_role_files("_common", kind), **read_role_files(role, kind)} for kind in ("defaults", "vars")
+        )
+        # Within the role a task sees its defaults too.
+        self._ours = {**{name: value for name, value in defaults.items() if given.get(name, value) == value}, **own}
+        search_path = [place, *given.get("ansible_search_path", [])]
+        self.all = {**given, "role_path": place, "ansible_search_path": search_path, **self._ours}
+        self._templar = templar.copy_with_new_env(available_variables=self.all)
+        self._found: dict[str, Any] = {name: given[name] for name in SHARED if name in given}
+
+    def __getitem__(self, name: str) -> Any:
+        if name not in self._found:
+            evaluate = self._evaluate if name in self._ours else self._ask_ansible
+            self._found[name] = evaluate(self.all[name])
+        return self._found[name]
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self.all)
+
+    def __len__(self) -> int:
+        return len(self.all)
+
+    def lookup(self, plugin: str, term: str, **options: Any) -> Any:
+        """Return what Ansible's lookup() returns in a task of the role."""
+        call = trust_as_template("lookup(__plugin, __term, **__options)")
+        arguments: dict[str, Any] = {"__plugin": plugin, "__term": term, "__options": options}
+        # Ansible would read and check the certificate again for each mention in a template.
+        if isinstance(secrets := self._found.get("_common_secrets"), dict):
+            arguments["_common_secrets"] = secrets
+        return self._templar.copy_with_new_env(available_variables={**self.all, **arguments}).evaluate_expression(call)
+
+    def _ask_ansible(self, value: Any) -> Any:
+        if isinstance(value, str) and (named := REFERENCE.fullmatch(value)) and named[1] in self.all:
+            return self[named[1]]
+        try:
+            return self._templar.template(value)
+        except AnsibleError as error:
+            return NoValue(str(error))
+
+    def _evaluate(self, value: Any) -> Any:
+        """Return a value from the role's files with its templates evaluated."""
+        if isinstance(value, dict):
+            if "when" in value and self._evaluate(value["when"]) is False:
+                return {"when": False}  # nobody reads the rest
+            return {key: self._evaluate(item) for key, item in value.items()}
+        if isinstance(value, list):
+            return [self._evaluate(item) for item in value]
+        if not _is_template(value):
+            return value
+        return render_template(value, self) if compile_template(value) else self._ask_ansible(value)
+
+
+def preload(roles: Iterable[str]) -> None:
+    """Read and compile in the process that starts one for each machine what they would all read and compile."""
+
+    def compile_all(value: Any) -> None:
+        if isinstance(value, (dict, list)):
+            for item in value.values() if isinstance(value, dict) else value:
+                compile_all(item)
+        elif _is_template(value):
+            compile_template(value)
+
+    for role in COMPONENTS:
+        defaults(role)
+    for role in ("_common", "hosts", *roles):
+        for kind in ("defaults", "vars"):
+            compile_all(read_role_files(role, kind))

@@ -1,0 +1,350 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The secrets of a cluster, in a directory on the controller: what is missing there is made once, and is the same from then on.
+
+A user's own certificates take the place of made ones by lying there under their names: ca.crt, ca.key, HOST.crt and HOST.key.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import datetime
+import fcntl
+import hashlib
+import ipaddress
+import os
+import re
+import secrets
+import ssl
+import tempfile
+from collections.abc import Callable, Mapping
+
+from ansible_collections.aurora.cluster.plugins.module_utils._durable import write_file
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security import certificates
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.certificates import pem
+
+try:
+    from cryptography import x509
+    from cryptography.exceptions import InvalidSignature
+    from cryptography.hazmat.primitives import hashes
+    from cryptography.hazmat.primitives.asymmetric import ec, rsa
+    from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
+except ImportError:  # ansible-core depends on it; ansible-test imports plugins without it
+    x509 = InvalidSignature = hashes = ec = rsa = ExtendedKeyUsageOID = NameOID = None
+
+# Each stands for one who proves to be somebody; docs/security.md tells who shows it to whom.
+PASSWORDS = (
+    "operator",
+    "agent",
+    "framework",
+    "executors",
+    "zookeeper_servers",
+    "zookeeper_mesos",
+    "zookeeper_aurora",
+)
+# Each goes into files of several forms and into a URL, and these need no quotes in any of them. Shiro passes over = at the beginning.
+PLAIN = re.compile(r"(?!=)[\w.~+=-]+", re.ASCII)
+PLAIN_IS = "ASCII letters, digits and . _ ~ + = - (no leading =)"
+AUTHORITY_NAME = "aurora.cluster CA"
+AUTHORITY_DAYS, HOST_DAYS = 3650, 730
+# A run replaces a certificate this many days before its end: a user's certificate, and a generated certificate.
+RENEW_DAYS, RENEW_OWN_DAYS = 30, HOST_DAYS // 3
+# OpenSSL's numbers for a chain that does not end at an authority that is trusted.
+NOT_SIGNED = (2, 7, 18, 19, 20, 21)
+
+
+def _private(path: str, flags: int) -> int:
+    return os.open(path, flags, 0o600)
+
+
+class Secrets:
+    """given: passwords that the user sets, by name; they are not written down."""
+
+    def __init__(self, directory: str, given: Mapping[str, str] | None = None) -> None:
+        self.directory, self.given = os.path.expanduser(directory), dict(given or {})
+
+    def path(self, name: str) -> str:
+        return os.path.join(self.directory, name)
+
+    def data(self, name: str) -> bytes | None:
+        try:
+            with open(self.path(name), "rb") as stream:
+                return stream.read()
+        except FileNotFoundError:
+            return None
+
+    def read(self, name: str) -> str | None:
+        data = self.data(name)
+        return None if data is None else certificates.text_of(data)
+
+    def _load(self, name: str, how: Callable[[bytes], object]):
+        """Return what is in a file that is there; ValueError with its name where it cannot be used."""
+        try:
+            return how(self.data(name) or b"")
+        except ValueError as error:
+            raise ValueError(f"invalid {name}: {error}".replace("FILE", name)) from None
+
+    @contextlib.contextmanager
+    def _locked(self):
+        """Ansible's workers look for the same secret at the same time."""
+        os.makedirs(self.directory, mode=0o700, exist_ok=True)
+        with open(self.path(".gitignore"), "a", encoding="utf-8", opener=_private) as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)
+            if os.fstat(lock.fileno()).st_size == 0:
+                lock.write("*\n")
+            yield
+
+    def _write(self, name: str, text: str) -> None:
+        write_file(self.path(name), text)
+
+    def _kept(self, name: str, make: Callable[[], str]) -> str:
+        if (found := self.read(name)) is None:
+            with self._locked():
+                if (found := self.read(name)) is None:
+                    found = make()
+                    self._write(name, found)
+        return found
+
+    def password(self, name: str) -> str:
+        """Return the password of that name; ValueError for one that a user gave and that cannot be used."""
+        password = str(self.given.get(name) or self._kept(name, lambda: secrets.token_hex(16)).strip())
+        if not PLAIN.fullmatch(password):
+            raise ValueError(f"the {name} password may contain only {PLAIN_IS}")
+        return password
+
+    def missing(self) -> list[str]:
+        """Return the passwords that are neither given nor there."""
+        return [name for name in PASSWORDS if not self.given.get(name) and self.read(name) is None]
+
+    def identity(self) -> str:
+        """Return a name for this set of passwords, to tell one from another."""
+        return hashlib.sha256("\n".join(map(self.password, PASSWORDS)).encode()).hexdigest()[:8]
+
+    def identify_authority(self) -> dict[str, str]:
+        """Return names for the authority: `identity`, and `former_identity` as release 0.2.0 computed it."""
+        texts = {"identity": self.authority(), "former_identity": self.read("ca.crt")}
+        return {name: hashlib.sha256(str(text).encode()).hexdigest()[:8] for name, text in texts.items()}
+
+    def authority(self) -> str:
+        """Return the certificate of the authority that signs the machines' certificates, and no key that may stand beside it."""
+        if self.data("ca.crt") is None:
+            with self._locked():
+                if self.data("ca.crt") is None:
+                    if self.data("ca.key") is not None:  # it may be a user's only one
+                        raise ValueError(
+                            f"{self.path('ca.key')} exists, but the matching CA certificate ca.crt is missing"
+                        )
+                    key = rsa.generate_private_key(65537, 3072)
+                    name = _name(f"{AUTHORITY_NAME} {secrets.token_hex(4)}")
+                    constraints = x509.BasicConstraints(ca=True, path_length=0)
+                    builder = _builder(name, name, key, AUTHORITY_DAYS).add_extension(constraints, critical=True)
+                    builder = builder.add_extension(_signing(), critical=True)
+                    self._write("ca.key", pem(key))
+                    self._write("ca.crt", pem(builder.sign(key, hashes.SHA256())))
+        return self._load("ca.crt", certificates.certificates_to_deploy)
+
+    def certificate(self, host: str, names: list[str]) -> tuple[str, str]:
+        """Return a machine's certificate and key, made or renewed if the authority's key is there to sign one."""
+        self.authority()
+        authority = self._load("ca.crt", certificates.certificates)[0]
+        if self.data("ca.key") is not None and self._problem(host, names, authority, RENEW_DAYS):
+            with self._locked():
+                if self._problem(host, names, authority, RENEW_DAYS):
+                    self._issue(host, names, authority)
+        return self._deployed(host)
+
+    def _deployed(self, host: str) -> tuple[str, str]:
+        """Return a machine's certificate and key as daemons get them; empty ones where a user's are missing, which preflight refuses."""
+        ways = {f"{host}.crt": certificates.certificates_to_deploy, f"{host}.key": certificates.key_to_deploy}
+        certificate, key = ("" if self.data(name) is None else self._load(name, how) for name, how in ways.items())
+        return certificate, key
+
+    def _issue(self, host: str, names: list[str], authority: x509.Certificate) -> None:
+        signer = self._load("ca.key", certificates.key)
+        key = rsa.generate_private_key(65537, 2048)
+        usage = x509.ExtendedKeyUsage([ExtendedKeyUsageOID.SERVER_AUTH, ExtendedKeyUsageOID.CLIENT_AUTH])
+        builder = _builder(_name(host[:64]), authority.subject, key, HOST_DAYS).add_extension(usage, critical=False)
+        signed_by = x509.AuthorityKeyIdentifier.from_issuer_public_key(authority.public_key())
+        builder = builder.add_extension(signed_by, critical=False)
+        builder = builder.add_extension(x509.SubjectAlternativeName([_general(name) for name in names]), critical=False)
+        for name in (f"{host}.crt", f"{host}.key"):  # it may be a user's own
+            if self.data(name) is not None:
+                os.replace(self.path(name), self.path(f"{name}.old"))
+        self._write(f"{host}.key", pem(key))
+        digest = hashes.SHA256() if hasattr(signer, "key_size") else None  # Ed25519 has its own
+        self._write(f"{host}.crt", pem(builder.sign(signer, digest)))
+
+    def _problem(self, host: str, names: list[str], authority: x509.Certificate | None, days: int = 0) -> str:
+        """Say what keeps a machine's certificate from being used; empty when nothing does. authority: who has to have signed it."""
+        certificate, key = self.data(f"{host}.crt"), self.data(f"{host}.key")
+        if certificate is None:
+            return f"is missing {host}.crt"
+        if key is None:
+            there = (
+                f". The key is in {host}.crt: copy that file to {host}.key" if certificates.has_key(certificate) else ""
+            )
+            return f"contains {host}.crt but not its key, {host}.key{there}"
+        try:
+            found, *others = self._load(f"{host}.crt", certificates.certificates)
+            public = self._load(f"{host}.key", certificates.key).public_key()
+        except ValueError as error:
+            return f"contains an {error}"
+        if not isinstance(public, (rsa.RSAPublicKey, ec.EllipticCurvePublicKey)):
+            return f"contains {host}.key, whose key type is not supported by ZooKeeper: use an RSA or EC key"
+        if public in [one.public_key() for one in others] and public != found.public_key():
+            return f"contains {host}.crt, whose certificates are in the wrong order: put the machine's own certificate first"
+        if public != found.public_key():
+            return f"contains {host}.key, which does not match {host}.crt"
+        try:
+            if authority:
+                found.verify_directly_issued_by(authority)
+        except (TypeError, ValueError, InvalidSignature):  # the first for a key of another kind
+            return f"contains {host}.crt, which was not signed by ca.crt"
+        if early := certificates.describe_early(found, _now()):
+            return f"contains {host}.crt, which {early}: wait until then, or correct the controller's clock"
+        if days and found.not_valid_after_utc - found.not_valid_before_utc == datetime.timedelta(days=HOST_DAYS):
+            days = RENEW_OWN_DAYS if found.subject == _name(host[:64]) else days
+        if found.not_valid_after_utc < _now() + datetime.timedelta(days=days):
+            return f"contains {host}.crt, which is valid only until {found.not_valid_after_utc:%F}"
+        known = [name.lower() for name in certificate_names(found)]
+        absent = [name for name in names if str(_general(name).value).lower() not in known]
+        return (
+            f"contains {host}.crt, which is not valid for {', '.join(absent)} (subject alternative names: "
+            f"{', '.join(certificate_names(found)) or 'none'})"
+            if absent
+            else ""
+        )
+
+    def _refusal(self, host: str) -> str:
+        """Say why machines with a user's certificates would not accept this one; they are asked as daemons ask, by OpenSSL."""
+        try:
+            _greet(self.authority(), *self._deployed(host))
+        except ssl.SSLCertVerificationError as error:
+            if error.verify_code in NOT_SIGNED:
+                return f"contains {host}.crt, which was not signed by ca.crt or by an intermediate CA included in {host}.crt"
+            return f"contains {host}.crt, which other machines would not accept: {error.verify_message}"
+        except ssl.SSLError as error:
+            return f"contains {host}.crt, which cannot be used: {error.reason or error}"
+        return ""
+
+    def password_problem(self) -> str:
+        """Say which of the passwords that are there cannot be used."""
+        texts = {name: self.read(name) for name in PASSWORDS if not self.given.get(name)}
+        odd = [name for name, text in texts.items() if text is not None and not PLAIN.fullmatch(text.strip())]
+        return (
+            f"contains invalid password files ({', '.join(odd)}): a password must not be empty and may contain only {PLAIN_IS}"
+            if odd
+            else ""
+        )
+
+    def certificate_problem(self, host: str, names: list[str]) -> str:
+        """Say what is wrong with the certificates that a user has put here, of which none can be made anew."""
+        if host.lower() == "ca":
+            return (
+                "reserves ca.crt for the CA certificate, which conflicts with this machine's name: rename the machine"
+            )
+        if self.data("ca.crt") is None:
+            # Those that a deleted authority of ours signed are made anew.
+            certificate = self.data(f"{host}.crt")
+            strange = self.data("ca.key") is not None or (certificate is not None and not _made(certificate))
+            return "contains certificates or a key, but the CA certificate ca.crt is missing" if strange else ""
+        try:
+            signers = self._load("ca.crt", certificates.certificates)
+        except ValueError as error:
+            return f"contains an {error}"
+        if signers[0].not_valid_after_utc < _now():
+            return f"contains a ca.crt that expired on {signers[0].not_valid_after_utc:%F}"
+        if early := certificates.describe_early(signers[0], _now()):
+            return f"contains a ca.crt that {early}: replace the authority, or correct the controller's clock"
+        if not _may_sign(signers[0]):
+            return "contains a ca.crt that is not a CA certificate"
+        above = {one.issuer for one in signers if one.subject == signers[0].subject}
+        if not above & {one.subject for one in signers}:
+            names_of = " and ".join(sorted(name.rfc4514_string() for name in above))
+            return f"contains a ca.crt issued by {names_of}, but the daemons must also trust that issuer: append the issuer's certificate to ca.crt"
+        if self.data("ca.key") is not None:
+            try:
+                same = self._load("ca.key", certificates.key).public_key() == signers[0].public_key()
+            except ValueError as error:
+                return f"contains an {error}"
+            return "" if same else "contains ca.key, which does not match ca.crt"
+        if self.data(f"{host}.crt") is None and certificates.has_key(self.data("ca.crt") or b""):
+            return f"is missing {host}.crt. To generate the certificate using the key in ca.crt, copy ca.crt to ca.key"
+        return self._problem(host, names, None) or self._refusal(host)
+
+
+def _greet(authority: str, certificate: str, key: str) -> None:
+    """Have a client and a server with these texts begin to speak TLS; ssl.SSLError where one does not accept the other."""
+    there, back = ssl.MemoryBIO(), ssl.MemoryBIO()
+    ends = []
+    with tempfile.TemporaryDirectory() as directory:  # its owner's alone; OpenSSL reads keys from files only
+        for name, text in {"authority": authority, "own": key + certificate}.items():
+            with open(os.path.join(directory, name), "w", encoding="utf-8", opener=_private) as stream:
+                stream.write(text)
+        for side, ways in ((ssl.PROTOCOL_TLS_CLIENT, (back, there)), (ssl.PROTOCOL_TLS_SERVER, (there, back))):
+            context = ssl.SSLContext(side)
+            context.check_hostname, context.verify_mode = False, ssl.CERT_REQUIRED
+            context.load_verify_locations(os.path.join(directory, "authority"))
+            context.load_cert_chain(os.path.join(directory, "own"), password="")
+            ends.append(context.wrap_bio(*ways, server_side=side == ssl.PROTOCOL_TLS_SERVER))
+    for end in ends * 2:
+        with contextlib.suppress(ssl.SSLWantReadError):  # it waits for the other
+            end.do_handshake()
+
+
+def _may_sign(certificate: x509.Certificate) -> bool:
+    try:
+        return certificate.extensions.get_extension_for_class(x509.BasicConstraints).value.ca
+    except x509.ExtensionNotFound:
+        return False
+
+
+def _made(certificate: bytes) -> bool:
+    """Tell whether an authority that was made here signed a certificate."""
+    try:
+        issuer = certificates.certificates(certificate)[0].issuer
+    except ValueError:
+        return False
+    return issuer.rfc4514_string().startswith(f"CN={AUTHORITY_NAME} ")
+
+
+def _now() -> datetime.datetime:
+    return datetime.datetime.now(datetime.timezone.utc)
+
+
+def _name(text: str) -> x509.Name:
+    return x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, text)])
+
+
+def _general(name: str) -> x509.GeneralName:
+    try:
+        return x509.IPAddress(ipaddress.ip_address(name.partition("%")[0]))  # a zone is the controller's own matter
+    except ValueError:
+        return x509.DNSName(name if name.isascii() else name.encode("idna").decode())
+
+
+def certificate_names(certificate: x509.Certificate) -> list[str]:
+    try:
+        found = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
+    except x509.ExtensionNotFound:
+        return []
+    return [str(name.value) for name in found]
+
+
+def _signing() -> x509.KeyUsage:
+    """What an authority's key is for. Python 3.13 trusts none that does not say so, and no certificate that does not name its signer's key."""
+    others = ("digital_signature", "content_commitment", "key_encipherment", "data_encipherment", "key_agreement")
+    return x509.KeyUsage(
+        key_cert_sign=True, crl_sign=True, encipher_only=False, decipher_only=False, **dict.fromkeys(others, False)
+    )
+
+
+def _builder(subject: x509.Name, issuer: x509.Name, key: rsa.RSAPrivateKey, days: int) -> x509.CertificateBuilder:
+    begin = _now() - datetime.timedelta(days=1)  # for clocks that are behind
+    builder = x509.CertificateBuilder().subject_name(subject).issuer_name(issuer).public_key(key.public_key())
+    return (
+        builder.add_extension(x509.SubjectKeyIdentifier.from_public_key(key.public_key()), critical=False)
+        .serial_number(x509.random_serial_number())
+        .not_valid_before(begin)
+        .not_valid_after(begin + datetime.timedelta(days=days))
+    )
