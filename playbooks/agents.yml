@@ -1,10 +1,10 @@
 ---
 - name: Report that the playbook is internal
-  ansible.builtin.import_playbook: _former.yml
+  ansible.builtin.import_playbook: _parts/former.yml
   vars:
     _run_former: agents
 
 - name: Import the playbook
-  ansible.builtin.import_playbook: _agents.yml
+  ansible.builtin.import_playbook: _parts/agents.yml
   vars:
     _run_step: "{{ step }}"

@@ -1,12 +1,12 @@
 ---
 # Writes a backup of what ZooKeeper, the Mesos masters and the Aurora schedulers hold into a directory on the controller.
 - name: Check that --limit is not used
-  ansible.builtin.import_playbook: _whole.yml
+  ansible.builtin.import_playbook: _parts/whole.yml
   vars:
     _run_why: Backups are taken from the leaders, and any machine may be a leader.
 
 - name: Query every machine
-  ansible.builtin.import_playbook: _state.yml
+  ansible.builtin.import_playbook: _parts/state.yml
 
 - name: Check that at least one machine is reachable
   hosts: localhost,all
@@ -29,13 +29,13 @@
   become: true
   tasks:
     - name: Acquire the lock
-      ansible.builtin.import_tasks: tasks/lock.yml
+      ansible.builtin.import_tasks: _parts/tasks/lock.yml
       vars:
         __needs_secrets: false # it changes nothing in the cluster
       when: not ansible_check_mode
 
 - name: Back up the cluster
-  ansible.builtin.import_playbook: _save.yml
+  ansible.builtin.import_playbook: _parts/save.yml
   vars:
     _run_answering: *answering
 
@@ -45,4 +45,4 @@
   strategy: ansible.builtin.linear
   tasks:
     - name: Unlock the cluster
-      ansible.builtin.import_tasks: tasks/unlock.yml
+      ansible.builtin.import_tasks: _parts/tasks/unlock.yml

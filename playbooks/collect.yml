@@ -1,10 +1,10 @@
 ---
 # Changes nothing on the machines. Writes one archive on the controller, for a person who helps from afar.
 - name: Check that the inventory has machines
-  ansible.builtin.import_playbook: _inventory.yml
+  ansible.builtin.import_playbook: _parts/inventory.yml
 
 - name: Query every machine
-  ansible.builtin.import_playbook: _state.yml
+  ansible.builtin.import_playbook: _parts/state.yml
 
 - name: Collect reports from every machine
   hosts: aurora_cluster

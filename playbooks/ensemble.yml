@@ -1,11 +1,11 @@
 ---
 - name: Report that the playbook is internal
-  ansible.builtin.import_playbook: _former.yml
+  ansible.builtin.import_playbook: _parts/former.yml
   vars:
     _run_former: ensemble
 
 - name: Import the playbook
-  ansible.builtin.import_playbook: _ensemble.yml
+  ansible.builtin.import_playbook: _parts/ensemble.yml
   vars:
     _run_step: "{{ step }}"
     _run_component: "{{ component }}"

@@ -1,7 +1,7 @@
 ---
 # Brings the machines' firewall to the wanted state, as every playbook does that writes the hosts files, and takes it away where firewall_enabled is false.
 - name: Check that the inventory has machines
-  ansible.builtin.import_playbook: _inventory.yml
+  ansible.builtin.import_playbook: _parts/inventory.yml
 
 - name: Configure the firewall on every machine
   hosts: aurora_cluster

@@ -1,6 +1,6 @@
 ---
 - name: Check that the inventory has machines
-  ansible.builtin.import_playbook: _inventory.yml
+  ansible.builtin.import_playbook: _parts/inventory.yml
 
 - name: Check for a devtools machine
   hosts: "{{ 'localhost' | aurora.cluster._with_whole_values }}"

@@ -1,11 +1,11 @@
 ---
 - name: Report that the playbook is internal
-  ansible.builtin.import_playbook: _former.yml
+  ansible.builtin.import_playbook: _parts/former.yml
   vars:
     _run_former: look
 
 - name: Import the playbook
-  ansible.builtin.import_playbook: _look.yml
+  ansible.builtin.import_playbook: _parts/look.yml
   vars:
     _run_changes: "{{ changes }}"
     _run_components: "{{ components }}"

@@ -1,8 +1,8 @@
 ---
 - name: Report that the playbook is internal
-  ansible.builtin.import_playbook: _former.yml
+  ansible.builtin.import_playbook: _parts/former.yml
   vars:
     _run_former: masters
 
 - name: Import the playbook
-  ansible.builtin.import_playbook: _masters.yml
+  ansible.builtin.import_playbook: _parts/masters.yml

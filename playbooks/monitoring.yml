@@ -28,7 +28,7 @@
   ansible.builtin.import_playbook: preflight.yml
 
 - name: Gather facts about the monitoring services
-  ansible.builtin.import_playbook: _look.yml
+  ansible.builtin.import_playbook: _parts/look.yml
   vars:
     _run_components: [cluster_monitoring]
 
@@ -36,7 +36,7 @@
   ansible.builtin.import_playbook: hosts.yml
 
 - name: Deploy monitoring
-  ansible.builtin.import_playbook: _monitoring.yml
+  ansible.builtin.import_playbook: _parts/monitoring.yml
   vars:
     _run_exporter_hosts: "{{ groups['aurora_cluster'] }}"
 

@@ -1,10 +1,10 @@
 ---
 # Makes the packages of Mesos and Aurora whose sources are in the collection: on this computer and without root, or else on a machine; docs/which-aurora.md.
 - name: Check the options
-  ansible.builtin.import_playbook: _options.yml
+  ansible.builtin.import_playbook: _parts/options.yml
 
 - name: Check --limit
-  ansible.builtin.import_playbook: _within_limit.yml
+  ansible.builtin.import_playbook: _parts/within_limit.yml
   vars:
     _run_needed: localhost
 

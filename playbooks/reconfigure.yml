@@ -2,13 +2,13 @@
 # Deploys what Mesos does not let an agent change: attributes, resources, name, port, work directory. Each such agent is drained and becomes a
 # new one, a canary first, then batches (mesos_slave_serial).
 - name: Check that the inventory has Mesos masters
-  ansible.builtin.import_playbook: _masters.yml
+  ansible.builtin.import_playbook: _parts/masters.yml
 
 - name: Check the inventory and the machines
   ansible.builtin.import_playbook: preflight.yml
 
 - name: Gather facts about the Mesos agents
-  ansible.builtin.import_playbook: _look.yml
+  ansible.builtin.import_playbook: _parts/look.yml
   vars:
     _run_components: [mesos_slave]
     _run_operation: reconfigure
@@ -30,7 +30,7 @@
   ansible.builtin.import_playbook: hosts.yml
 
 - name: Deploy the Mesos agents
-  ansible.builtin.import_playbook: _agents.yml
+  ansible.builtin.import_playbook: _parts/agents.yml
 
 - name: Check the Mesos agents
   ansible.builtin.import_playbook: verify.yml

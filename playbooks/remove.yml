@@ -1,10 +1,10 @@
 ---
 # Takes agents out of the cluster for good: -e machines=agent3,agent4.
 - name: Check that the inventory has Mesos masters
-  ansible.builtin.import_playbook: _masters.yml
+  ansible.builtin.import_playbook: _parts/masters.yml
 
 - name: Gather facts about the Mesos masters
-  ansible.builtin.import_playbook: _look.yml
+  ansible.builtin.import_playbook: _parts/look.yml
   vars:
     _run_components: [mesos_master]
     _run_changes: true
@@ -18,10 +18,10 @@
   become: true
   tasks:
     - name: Read the list of target machines
-      ansible.builtin.import_tasks: tasks/machines.yml
+      ansible.builtin.import_tasks: _parts/tasks/machines.yml
 
     - name: Check that the machines are in the inventory
-      ansible.builtin.include_tasks: tasks/refuse.yml
+      ansible.builtin.include_tasks: _parts/tasks/refuse.yml
       vars:
         __missing: "{{ __aurora_cluster_machines | difference(groups['all']) }}"
         _run_refusals:
@@ -84,4 +84,4 @@
     hosts_leaving: "{{ hostvars.values() | selectattr('__aurora_cluster_left', 'defined') | map(attribute='inventory_hostname') }}"
 
 - name: Finish the run
-  ansible.builtin.import_playbook: _unlock.yml
+  ansible.builtin.import_playbook: _parts/unlock.yml

@@ -1,7 +1,7 @@
 ---
 # Restarts daemons as they are, one member after another as site does: all of them, or -e restart_components=mesos_master,aurora_scheduler.
 - name: Check the options
-  ansible.builtin.import_playbook: _options.yml
+  ansible.builtin.import_playbook: _parts/options.yml
 
 - name: Determine which components to restart
   hosts: "{{ 'localhost,all' | aurora.cluster._with_whole_values }}"
@@ -9,7 +9,7 @@
   any_errors_fatal: true
   tasks:
     - name: Read the list of components
-      ansible.builtin.import_tasks: tasks/choose.yml
+      ansible.builtin.import_tasks: _parts/tasks/choose.yml
       vars:
         _run_choice: restart_components
         _run_choices: "{{ 'daemons' | aurora.cluster._components }}"
@@ -18,7 +18,7 @@
   ansible.builtin.import_playbook: preflight.yml
 
 - name: Gather facts and plan the changes
-  ansible.builtin.import_playbook: _look.yml
+  ansible.builtin.import_playbook: _parts/look.yml
   vars:
     _run_components: "{{ __aurora_cluster_chosen }}"
     _run_restart: true
@@ -31,10 +31,10 @@
   become: true
   tasks:
     - name: Give the daemons the machine's address
-      ansible.builtin.import_tasks: tasks/follow_address.yml
+      ansible.builtin.import_tasks: _parts/tasks/follow_address.yml
 
 - name: Restart the components in order
-  ansible.builtin.import_playbook: _in_order.yml
+  ansible.builtin.import_playbook: _parts/in_order.yml
   vars:
     _run_step: restart
 

@@ -1,10 +1,10 @@
 ---
 # Changes nothing. Ends with an error unless the cluster is healthy.
 - name: Check that the inventory has machines
-  ansible.builtin.import_playbook: _inventory.yml
+  ansible.builtin.import_playbook: _parts/inventory.yml
 
 - name: Query every machine
-  ansible.builtin.import_playbook: _state.yml
+  ansible.builtin.import_playbook: _parts/state.yml
 
 - name: Show the status
   hosts: localhost,all
@@ -19,7 +19,7 @@
 
     - name: Write the status page
       ansible.builtin.template:
-        src: status.html.j2
+        src: _parts/templates/status.html.j2
         dest: "{{ 'status_page' | aurora.cluster._read | expanduser | realpath }}" # a module would read a relative path from the playbook's directory
         mode: "0644"
       delegate_to: localhost

@@ -1,10 +1,10 @@
 ---
 - name: Report that the playbook is internal
-  ansible.builtin.import_playbook: _former.yml
+  ansible.builtin.import_playbook: _parts/former.yml
   vars:
     _run_former: unlimited
 
 - name: Import the playbook
-  ansible.builtin.import_playbook: _unlimited.yml
+  ansible.builtin.import_playbook: _parts/unlimited.yml
   vars:
     _run_why: "{{ why }}"

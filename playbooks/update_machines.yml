@@ -2,7 +2,7 @@
 # Installs Debian's updates and reboots machines that need it: those with only an agent first, drained, then those with members of ensembles, one at a
 # time. plugins/plugin_utils/_plan/machines.py decides. A run can be interrupted: the next one continues with what the machines note of it.
 - name: Check that --limit is not used
-  ansible.builtin.import_playbook: _whole.yml
+  ansible.builtin.import_playbook: _parts/whole.yml
   vars:
     _run_why: >-
       The update order depends on the whole cluster. To update only some machines, list them, for example -e update_machines_only=agent1,agent2.
@@ -14,7 +14,7 @@
   any_errors_fatal: true
   tasks:
     - name: Determine which machines to update
-      ansible.builtin.import_tasks: tasks/choose.yml
+      ansible.builtin.import_tasks: _parts/tasks/choose.yml
       vars:
         _run_choice: update_machines_only
         _run_choices: "{{ groups['aurora_cluster'] }}"
@@ -37,7 +37,7 @@
   ansible.builtin.import_playbook: preflight.yml
 
 - name: Gather facts from all machines
-  ansible.builtin.import_playbook: _look.yml
+  ansible.builtin.import_playbook: _parts/look.yml
   vars:
     _run_changes: false
     _run_planned: false
@@ -98,7 +98,7 @@
       when: __aurora_cluster_updates.drains | length > 0
 
     - name: Refuse unsafe updates
-      ansible.builtin.include_tasks: tasks/refuse.yml
+      ansible.builtin.include_tasks: _parts/tasks/refuse.yml
       vars:
         _run_refusals: "{{ __aurora_cluster_updates.refusals }}"
       when: _run_refusals | length > 0
@@ -108,7 +108,7 @@
       when: ansible_check_mode or not __aurora_cluster_updates.to_do
 
     - name: Lock the cluster
-      ansible.builtin.include_tasks: tasks/lock.yml
+      ansible.builtin.include_tasks: _parts/tasks/lock.yml
 
     - name: Record which tasks are not running
       aurora.cluster.aurora_reconciliation:
@@ -147,7 +147,7 @@
       when: __aurora_cluster_late is not skipped
 
     - name: Update the machine and report any failure
-      ansible.builtin.include_tasks: tasks/update.yml
+      ansible.builtin.include_tasks: _parts/tasks/update.yml
 
 - name: Finish the interrupted updates of ensemble members, one at a time
   hosts: "{{ hostvars | default({}) | aurora.cluster._machine_turns('resumed members') }}"

@@ -12,7 +12,7 @@ from typing import Callable
 
 # Ansible wants each deprecation to name the major version that may end it.
 REMOVAL = "2.0.0"
-# Parts of other playbooks, which 0.2 offered without a page on them. Each now imports the file of its name with an underscore.
+# Parts of other playbooks, which 0.2 offered without a page on them. Each now imports the file of its name in playbooks/_parts.
 INTERNAL_PLAYBOOKS = (
     *("agents", "clients", "ensemble", "inventory", "look", "masters"),
     *("members", "programs", "save", "state", "unlimited", "whole"),

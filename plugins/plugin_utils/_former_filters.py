@@ -49,5 +49,5 @@ def deprecate_playbook(name: str) -> str:
 
 def renamed(name: str, kind: str) -> str:
     if kind == "playbook":
-        return f"_{name}" if name in INTERNAL_PLAYBOOKS else name
+        return f"_parts/{name}" if name in INTERNAL_PLAYBOOKS else name
     return current(kind, name, Display().deprecated)

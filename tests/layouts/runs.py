@@ -64,7 +64,9 @@ BETWEEN = {
 
 def called_by_users() -> list[str]:
     """Return the playbooks by their files, without those that only tell a new name."""
-    files = [path for path in PLAYBOOKS.glob("[!_]*.yml") if "import_playbook: _former.yml" not in path.read_text()]
+    files = [
+        path for path in PLAYBOOKS.glob("[!_]*.yml") if "import_playbook: _parts/former.yml" not in path.read_text()
+    ]
     return [path.stem for path in files]
 
 

@@ -24,7 +24,10 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.names im
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.options import list_unused_options
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.receivers import check_receivers
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.run import describe_unread_variables
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.run import (
+    describe_partly_read_variables,
+    describe_unread_variables,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.sources import (
     check_files,
     check_sources,
@@ -64,6 +67,8 @@ def inventory_problems(hostvars, groups, chosen):
     check_names(names, known, problems, warnings)
     for text in describe_unread_variables(known.options.keys() - unused - set().union(*names.values())):
         warnings.add(text)
+    for text in describe_partly_read_variables(known.options.keys() - unused):
+        problems.add(text)
     check_role_variables(hosts, groups, known, problems)
     check_job_roles(hosts, groups, known.defaults, problems, warnings)
     check_receivers(hosts, groups, problems)

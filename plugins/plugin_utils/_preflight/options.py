@@ -15,8 +15,8 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.run impo
 
 # The playbooks that read an option, where the beginning of its name does not say that.
 USERS = {
-    "backup_directory": ("backup_schedule", "_save", "_state"),
-    "backup_keep": ("backup_schedule", "_save"),
+    "backup_directory": ("backup_schedule", "_parts/save", "_parts/state"),
+    "backup_keep": ("backup_schedule", "_parts/save"),
     "backup_schedule": ("backup_schedule",),
     "import_timeout": ("import_jobs", "replace_scheduler"),
     "machines": ("drain", "undrain", "remove"),

@@ -33,7 +33,7 @@ def _follow_imports(called: tuple[str, ...]) -> frozenset[str]:
             found.add(file)
             text = file.read_text(encoding="utf-8", errors="replace")
             waiting += [_locate(name, file.parent) for name in IMPORT.findall(text)]
-    return frozenset(file.stem for file in found if file.parent == PLAYBOOKS)
+    return frozenset(str(file.relative_to(PLAYBOOKS).with_suffix("")) for file in found if PLAYBOOKS in file.parents)
 
 
 def list_running_playbooks() -> frozenset[str]:
@@ -45,12 +45,24 @@ def describe_unread_variables(wanted: Set[str]) -> Iterator[str]:
     """Yield a warning for each file beside a user's playbook that sets a wanted name. Ansible gives its variables only to that playbook's own plays."""
     directories = {_locate(name, Path()).parent for name in context.CLIARGS.get("args") or ()} - {PLAYBOOKS}
     for directory in sorted(directories):
-        for file in sorted([*directory.glob("group_vars/**/*"), *directory.glob("host_vars/**/*")]):
-            if file.suffix not in ("", ".yml", ".yaml") or not file.is_file() or not os.access(file, os.R_OK):
-                continue
-            names = wanted & set(VARIABLE.findall(file.read_text(encoding="utf-8-sig", errors="replace")))
-            if names:
-                yield (
-                    f"{file} has no effect on the collection's playbooks, although it sets {', '.join(sorted(names))}: "
-                    "keep group_vars and host_vars beside the inventory, and not beside the playbook"
-                )
+        for file, names in _find_variables(directory, wanted):
+            yield (
+                f"{file} has no effect on the collection's playbooks, although it sets {names}: "
+                "keep group_vars and host_vars beside the inventory, and not beside the playbook"
+            )
+
+
+def describe_partly_read_variables(wanted: Set[str]) -> Iterator[str]:
+    """Yield a problem for each such file beside the collection's own playbooks. The plays in _parts would not get its variables."""
+    for file, names in _find_variables(PLAYBOOKS, wanted):
+        yield f"{file} sets {names} for only some plays of a run: keep group_vars and host_vars beside the inventory"
+
+
+def _find_variables(directory: Path, wanted: Set[str]) -> Iterator[tuple[Path, str]]:
+    """Yield each file of a directory's group_vars and host_vars that sets wanted names, with these names."""
+    for file in sorted([*directory.glob("group_vars/**/*"), *directory.glob("host_vars/**/*")]):
+        if file.suffix not in ("", ".yml", ".yaml") or not file.is_file() or not os.access(file, os.R_OK):
+            continue
+        names = wanted & set(VARIABLE.findall(file.read_text(encoding="utf-8-sig", errors="replace")))
+        if names:
+            yield file, ", ".join(sorted(names))

@@ -27,7 +27,7 @@ def tasks(content: object) -> Iterator[dict]:
 @pytest.mark.parametrize(
     ("file", "name", "variable"),
     [
-        ("playbooks/_save.yml", "Remove any incomplete backup", "__part"),
+        ("playbooks/_parts/save.yml", "Remove any incomplete backup", "__part"),
         ("roles/_common/tasks/hand_over.yml", "Remove the state from the controller", "_common_place_for_state"),
     ],
 )

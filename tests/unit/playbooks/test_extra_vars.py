@@ -54,7 +54,7 @@ def test_the_form_that_works_is_told(argument, form):
 def first_play(playbook: str) -> dict:
     first = yaml.safe_load((ROOT / f"playbooks/{playbook}.yml").read_text(encoding="utf-8"))[0]
     imported = first.get("ansible.builtin.import_playbook")
-    return first_play(Path(imported).stem) if imported else first
+    return first_play(str(Path(playbook).parent / imported).removesuffix(".yml")) if imported else first
 
 
 @pytest.mark.parametrize("playbook", CALLED)

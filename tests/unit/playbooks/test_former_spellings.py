@@ -98,8 +98,8 @@ def test_parts_of_playbooks():
         told, goes_on = yaml.safe_load((ROOT / f"playbooks/{name}.yml").read_text())
         assert told["vars"] == {"_run_former": name}
         assert (told["ansible.builtin.import_playbook"], goes_on["ansible.builtin.import_playbook"]) == (
-            "_former.yml",
-            f"_{name}.yml",
+            "_parts/former.yml",
+            f"_parts/{name}.yml",
         )
     command = ["ansible-playbook", "-i", "localhost,", "--limit=localhost", ROOT / "tests/released/0.2.0/parts.yml"]
     done = run_ansible(command, cwd=ROOT)

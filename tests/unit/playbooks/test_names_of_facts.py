@@ -54,7 +54,7 @@ def find_optional_names(playbook: object) -> set[str]:
 def test_no_variable_of_another_role_steers_a_playbook():
     """With `restart: true` in an inventory, each run of site.yml restarted all daemons."""
     assert find_optional_names([{"when": "x and restart | default(false)"}]) == {"restart"}
-    found = {path.name: find_optional_names(yaml.safe_load(path.read_text(encoding="utf-8"))) for path in PLAYBOOKS}
+    found = {path: find_optional_names(yaml.safe_load(path.read_text(encoding="utf-8"))) for path in PLAYBOOKS}
     assert {name: optional for name, optional in found.items() if optional} == {}
 
 

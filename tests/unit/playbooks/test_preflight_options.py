@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 from pathlib import Path
 
@@ -86,6 +87,17 @@ def test_variables_beside_a_user_s_playbook_are_named_unless_the_inventory_is_th
     assert "has no effect" not in beside
 
 
+def test_variables_beside_the_collection_s_playbooks_are_refused(checked, tmp_path, monkeypatch):
+    """The plays in _parts would deploy without them."""
+    monkeypatch.setattr(
+        "ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.run.PLAYBOOKS", tmp_path / "playbooks"
+    )
+    (tmp_path / "playbooks/group_vars").mkdir(parents=True)
+    (tmp_path / "playbooks/group_vars/all.yml").write_text("mesos_slave_port: 5052\nshop_version: 1\n")
+    (line,) = checked(playbook="aurora.cluster.site").problems
+    assert "sets mesos_slave_port for only some plays of a run" in line
+
+
 def test_the_imports_of_a_user_s_playbook_count(checked, tmp_path):
     (tmp_path / "own.yml").write_text("# - import_playbook: aurora.cluster.drain\n- import_playbook: 'reset.yml'\n")
     (tmp_path / "reset.yml").write_text("- {ansible.builtin.import_playbook: aurora.cluster.upgrade}\n")
@@ -96,15 +108,20 @@ def test_the_imports_of_a_user_s_playbook_count(checked, tmp_path):
 
 @pytest.mark.parametrize("option", OPTIONS)
 def test_each_playbook_that_reads_an_option_is_known_to_use_it(option):
-    readers = {path.stem for path in PLAYBOOKS.glob("*.yml") if f"'{option}'" in path.read_text(encoding="utf-8")}
+    files = {
+        path: path.relative_to(PLAYBOOKS) for pattern in ("*.yml", "_parts/*.yml") for path in PLAYBOOKS.glob(pattern)
+    }
+    readers = {
+        str(name.with_suffix("")) for path, name in files.items() if f"'{option}'" in path.read_text(encoding="utf-8")
+    }
     assert list_users(option)
-    assert readers - {"_look"} <= {*list_users(option)}  # _look reads resize_gone only in a resize
+    assert readers - {"_parts/look"} <= {*list_users(option)}  # it reads resize_gone only in a resize
 
 
 def list_imports(name: str) -> set[str]:
     plays = yaml.safe_load((PLAYBOOKS / name).read_text(encoding="utf-8"))
     imported = [play["ansible.builtin.import_playbook"] for play in plays if "ansible.builtin.import_playbook" in play]
-    return {name}.union(*map(list_imports, imported))
+    return {name}.union(*(list_imports(os.path.normpath(Path(name).parent / one)) for one in imported))
 
 
 @pytest.mark.parametrize("path", sorted(PLAYBOOKS.glob("[a-z]*.yml")), ids=lambda path: path.stem)
@@ -113,7 +130,7 @@ def test_every_playbook_checks_the_options(path):
     if path.stem in ("hosts", "hosts_controller", "verify"):  # site imports them after preflight
         assert not re.search(rf"['\"]({'|'.join(OPTIONS)})['\"]", path.read_text(encoding="utf-8"))
     else:
-        assert imports & {"_options.yml", "_inventory.yml", "preflight.yml", "_former.yml"}
+        assert imports & {"_parts/options.yml", "_parts/inventory.yml", "preflight.yml", "_parts/former.yml"}
 
 
 @pytest.fixture

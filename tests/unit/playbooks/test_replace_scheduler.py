@@ -48,7 +48,9 @@ def plan(directory: Path, port: int, config: dict, *arguments: str) -> subproces
     [play] = [play for play in plays if play["name"] == "Save the jobs and plan the migration"]
     play["become"] = False
     play["vars"]["__saved"] = str(directory / "saved")
-    text = yaml.safe_dump([look, play]).replace(" tasks/refuse.yml", f" {ROOT}/playbooks/tasks/refuse.yml")
+    text = yaml.safe_dump([look, play]).replace(
+        " _parts/tasks/refuse.yml", f" {ROOT}/playbooks/_parts/tasks/refuse.yml"
+    )
     (directory / "play.yml").write_text(text)
     here = {
         "ansible_connection": "local",

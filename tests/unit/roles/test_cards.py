@@ -34,13 +34,13 @@ def test_the_plan_can_see_whether_a_daemon_is_deployed(component):
 @pytest.mark.parametrize("component", DAEMONS)
 def test_operations_reach_every_daemon(component):
     """Otherwise `restart` and `upgrade` would plan a change, skip it, and report success."""
-    played = {"_agents.yml": ["mesos_slave"], "_services.yml": SERVICES}
+    played = {"agents.yml": ["mesos_slave"], "services.yml": SERVICES}
     reached = [
         name
-        for play in load("playbooks/_in_order.yml")
+        for play in load("playbooks/_parts/in_order.yml")
         for name in played.get(play["ansible.builtin.import_playbook"], [play.get("vars", {}).get("_run_component")])
     ]
-    assert component in reached, "give its card a health page, or import its own play in _in_order.yml"
+    assert component in reached, "give its card a health page, or import its own play in _parts/in_order.yml"
 
 
 @pytest.mark.parametrize("component", [name for name in COMPONENTS if name not in SERVICES])
@@ -50,5 +50,5 @@ def test_a_components_tag_also_writes_hosts_files_and_installs(component):
         for play in load("playbooks/site.yml")
         if component in play.get("tags", [])
     ]
-    assert tagged[:2] == ["hosts.yml", "_programs.yml"]
+    assert tagged[:2] == ["hosts.yml", "_parts/programs.yml"]
     assert len(tagged) > 2, "site.yml has no play with this tag"

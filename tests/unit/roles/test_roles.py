@@ -151,6 +151,6 @@ def test_readme_names_every_entry_point_that_has_no_spec():
 
 def test_every_internal_task_file_is_used():
     tasks = list(ROLES_DIR.glob("*/tasks/*.yml"))
-    text = "".join(path.read_text(encoding="utf-8") for path in [*tasks, *ROLES_DIR.parent.glob("playbooks/*.yml")])
+    text = "".join(path.read_text(encoding="utf-8") for path in [*tasks, *ROLES_DIR.parent.glob("playbooks/**/*.yml")])
     internal = [path for path in tasks if path.name.startswith("_")]
     assert [path for path in internal if path.name not in text and f"tasks_from: {path.stem}\n" not in text] == []

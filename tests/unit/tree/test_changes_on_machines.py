@@ -39,8 +39,8 @@ TASKS = {
     "playbooks/import_jobs.yml": (2, TEMPORARY),
     "playbooks/replace_scheduler.yml": (3, NAMED),
     "playbooks/secure.yml": (2, NAMED),
-    "playbooks/tasks/allow_in_firewall.yml": (1, NAMED),
-    "playbooks/tasks/drill.yml": (2, NAMED),
+    "playbooks/_parts/tasks/allow_in_firewall.yml": (1, NAMED),
+    "playbooks/_parts/tasks/drill.yml": (2, NAMED),
     "roles/_common/tasks/_archive_link.yml": (2, ARCHIVE),
     "roles/_common/tasks/_fetch.yml": (2, "the download directory"),
     "roles/_common/tasks/_package_source.yml": (

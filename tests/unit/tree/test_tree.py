@@ -14,7 +14,10 @@ import pytest
 import yaml
 
 ROOT = Path(__file__).parents[3]
-PLAYBOOKS = sorted(path.relative_to(ROOT).as_posix() for path in [*ROOT.glob("playbooks/*.yml"), ROOT / "site.yml"])
+PLAYBOOKS = sorted(
+    path.relative_to(ROOT).as_posix()
+    for path in [*ROOT.glob("playbooks/*.yml"), *ROOT.glob("playbooks/_parts/*.yml"), ROOT / "site.yml"]
+)
 
 
 def repository_files() -> list[Path]:
@@ -75,11 +78,11 @@ def test_no_playbook_leaves_the_collection(playbook):
         )
 
 
-@pytest.mark.parametrize("playbook", ["_ensemble", "_agents", "_look", "verify"])
+@pytest.mark.parametrize("playbook", ["_parts/ensemble", "_parts/agents", "_parts/look", "verify"])
 def test_plays_say_themselves_what_safety_rests_on(playbook):
     """A person's ansible.cfg may say otherwise, such as strategy = free."""
     plays = yaml.safe_load((ROOT / f"playbooks/{playbook}.yml").read_text())
-    if playbook == "_look":  # its first play only reads, and the second refuses to go on without a machine
+    if playbook == "_parts/look":  # its first play only reads, and the second refuses to go on without a machine
         plays = [play for play in plays if "hosts" in play][1:]
     assert plays
     for play in [play for play in plays if "hosts" in play]:

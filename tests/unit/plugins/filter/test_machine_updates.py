@@ -33,7 +33,7 @@ def list_values(node):
 def test_the_work_reads_no_option():
     plays = yaml.safe_load((PLAYBOOKS / "update_machines.yml").read_text())
     work = [(play["vars"], play["tasks"]) for play in plays if "_machine_turns" in play.get("hosts", "")]
-    files = [yaml.safe_load(path.read_text()) for path in PLAYBOOKS.glob("tasks/update*.yml")]
+    files = [yaml.safe_load(path.read_text()) for path in PLAYBOOKS.glob("_parts/tasks/update*.yml")]
     assert work
     assert files
     assert OPTION.findall(" ".join(list_values([[*map(list, work)], files]))) == []

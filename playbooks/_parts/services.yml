@@ -1,5 +1,5 @@
 ---
-# After _look.yml: the components that need no play of their own (SERVICES in _components.py), one machine at a time.
+# After look.yml: the components that need no play of their own (SERVICES in _components.py), one machine at a time.
 # `_run_step` is another entry point of their roles than main.
 - name: Update the other services
   hosts: "{{ [__changed, __checked] | reject('string') | flatten | unique | default('all:!all', true) }}"

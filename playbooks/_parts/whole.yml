@@ -1,7 +1,7 @@
 ---
 # Imported first by what cannot be done to a part of a cluster, with `_run_why`.
 - name: Check that the inventory has machines
-  ansible.builtin.import_playbook: _inventory.yml
+  ansible.builtin.import_playbook: inventory.yml
 
 - name: Check that --limit is not used
-  ansible.builtin.import_playbook: _unlimited.yml
+  ansible.builtin.import_playbook: unlimited.yml

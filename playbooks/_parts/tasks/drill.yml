@@ -55,7 +55,7 @@
           systemctl stop aurora-cluster-requests.service 2>/dev/null
           systemd-run --quiet --collect --unit=aurora-cluster-requests --property=RuntimeMaxSec={{ 3 * __timeout }} \
             --property=StandardOutput=truncate:/run/aurora-cluster-requests \
-            python3 -c {{ lookup('ansible.builtin.file', 'send_requests.py') | quote }} {{ __targets | map('quote') | join(' ') }}
+            python3 -c {{ lookup('ansible.builtin.file', '../files/send_requests.py') | quote }} {{ __targets | map('quote') | join(' ') }}
       changed_when: true
       delegate_to: "{{ __aurora_cluster_drill.observer }}"
       run_once: true

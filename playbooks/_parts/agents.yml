@@ -1,7 +1,7 @@
 ---
 # The one way in which agents change. Only an operation, such as aurora.cluster.reconfigure, plans that an agent is drained and becomes a new agent.
 - name: Start and update the Mesos agents
-  ansible.builtin.import_playbook: _agents_in_place.yml
+  ansible.builtin.import_playbook: agents_in_place.yml
 
 - name: Drain and re-register the Mesos agents (canary first, then in batches)
   hosts: "{{ hostvars | default({}) | aurora.cluster.plan_hosts('mesos_slave', 'renew') }}"

@@ -1,5 +1,5 @@
 ---
-# The one way in which an ensemble changes: imported with `_run_component` and `_run_title`, after _look.yml. Who is down comes first, so that
+# The one way in which an ensemble changes: imported with `_run_component` and `_run_title`, after look.yml. Who is down comes first, so that
 # a healthy member is never taken away while one is missing; then, one at a time, those that are new beside members that hold the data, which
 # must not outvote them; the followers; and the leader. In a resize newcomers are last, for the others have yet to learn of them.
 # `_run_step` is another entry point of the role than main. Each play finds its machines by the plan, a fact; a syntax check knows no hostvars.

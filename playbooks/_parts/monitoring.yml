@@ -1,5 +1,5 @@
 ---
-# After _look.yml. `_run_monitors` are the machines whose monitoring is updated, and `_run_exporter_hosts` are the machines that get a node exporter.
+# After look.yml. `_run_monitors` are the machines whose monitoring is updated, and `_run_exporter_hosts` are the machines that get a node exporter.
 - name: Deploy monitoring
   hosts: "{{ ([__exporters, __monitors] | reject('string') | flatten | unique) | default('all:!all', true) }}"
   gather_facts: false

@@ -1,5 +1,5 @@
 ---
-# Imported by the playbooks that begin with neither preflight.yml nor _inventory.yml.
+# Imported by the playbooks that begin with neither preflight.yml nor inventory.yml.
 - name: Check the options
   hosts: "{{ 'localhost,all' | aurora.cluster._with_whole_values }}"
   gather_facts: false

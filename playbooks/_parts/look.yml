@@ -5,7 +5,7 @@
 # `_run_changes` says whether it has where the plan does not, and `_run_planned: false` that nothing of the plan is carried out, so that nothing in it is
 # refused. With `_run_shown: false` the plan is not shown either, because a playbook has another one.
 - name: Detect the monitoring machine
-  ansible.builtin.import_playbook: _monitored.yml
+  ansible.builtin.import_playbook: monitored.yml
 
 - name: Gather the remaining facts
   hosts: "{{ hostvars | default({}) | aurora.cluster._hosts_to_inspect(groups, __components, __operation) | default('all:!all') | aurora.cluster.preloaded }}"

@@ -1,7 +1,7 @@
 ---
 # Imported first by what asks the Mesos masters to drain agents.
 - name: Check that the inventory has machines
-  ansible.builtin.import_playbook: _inventory.yml
+  ansible.builtin.import_playbook: inventory.yml
 
 - name: Check that the inventory has Mesos masters
   hosts: localhost,all

@@ -1,6 +1,6 @@
 ---
-# After _look.yml. The programs of new members are installed, on all machines in parallel. For a deployed member, or where another version is,
-# they are only fetched: its daemon runs on, and its turn installs (playbooks/_ensemble.yml, playbooks/_agents.yml).
+# After look.yml. The programs of new members are installed, on all machines in parallel. For a deployed member, or where another version is,
+# they are only fetched: its daemon runs on, and its turn installs (playbooks/_parts/ensemble.yml, playbooks/_parts/agents.yml).
 - name: Install software
   hosts: "{{ hostvars | default({}) | aurora.cluster.plan_hosts(states=['new', 'install']) }}"
   gather_facts: false

@@ -42,7 +42,7 @@
       when: hostvars | aurora.cluster._routes(groups) | length > 0
 
 - name: Detect the monitoring machine
-  ansible.builtin.import_playbook: _monitored.yml
+  ansible.builtin.import_playbook: monitored.yml
 
 - name: Gather facts about the other components
   hosts: "{{ hostvars | default({}) | aurora.cluster._hosts_to_inspect(groups, 'all' | aurora.cluster._components, only_reachable=true) }}"
