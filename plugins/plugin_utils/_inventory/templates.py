@@ -71,6 +71,17 @@ def stays_shut(value):
     return False
 
 
+def refers_to(raw: Mapping[str, object], name: str, wanted: str) -> bool:
+    """Return whether a variable's template mentions the wanted variable, itself or through others."""
+    waiting, seen = [name], set()
+    while waiting:
+        if (found := waiting.pop()) not in seen and found in raw and not stays_shut(raw[found]):
+            seen.add(found)
+            for expression in re.findall(r"\{[{%].*?[%}]\}", str(raw[found]), re.DOTALL):
+                waiting += re.findall(r"\w+", expression)
+    return wanted in seen
+
+
 class Search:
     """What a variable of a host refers to, near and far."""
 

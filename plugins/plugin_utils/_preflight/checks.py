@@ -27,6 +27,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.receiver
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.run import (
     describe_partly_read_variables,
     describe_unread_variables,
+    list_playbook_relative,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.sources import (
     check_files,
@@ -69,6 +70,9 @@ def inventory_problems(hostvars, groups, chosen):
         warnings.add(text)
     for text in describe_partly_read_variables(known.options.keys() - unused):
         problems.add(text)
+    for host in hosts:
+        for name in list_playbook_relative(hostvars, host, known.options.keys() - unused):
+            problems.add(f"{name} depends on playbook_dir, which differs between plays: use inventory_dir", host)
     check_role_variables(hosts, groups, known, problems)
     check_job_roles(hosts, groups, known.defaults, problems, warnings)
     check_receivers(hosts, groups, problems)

@@ -94,8 +94,17 @@ def test_variables_beside_the_collection_s_playbooks_are_refused(checked, tmp_pa
     )
     (tmp_path / "playbooks/group_vars").mkdir(parents=True)
     (tmp_path / "playbooks/group_vars/all.yml").write_text("mesos_slave_port: 5052\nshop_version: 1\n")
-    (line,) = checked(playbook="aurora.cluster.site").problems
+    (line,) = checked(playbook=str(tmp_path / "playbooks/site.yml")).problems
     assert "sets mesos_slave_port for only some plays of a run" in line
+
+
+def test_only_our_variables_must_not_depend_on_playbook_dir(checked):
+    """The plays in _parts would use another directory, such as one with new secrets."""
+    theirs = {"top": "{{ playbook_dir }}/..", "nginx_root": "{{ top }}/www"}
+    assert checked(set_on_agents(**theirs), playbook="aurora.cluster.site").problems == []
+    change = set_on_agents(**theirs, mesos_slave_work_dir="{{ top | realpath }}/work")
+    (line,) = checked(change, playbook="aurora.cluster.site").problems
+    assert "mesos_slave_work_dir depends on playbook_dir" in line
 
 
 def test_the_imports_of_a_user_s_playbook_count(checked, tmp_path):
