@@ -17,7 +17,6 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing import (
     route_summary,
     routes,
 )
-from ansible_collections.aurora.cluster.plugins.plugin_utils._errors import core_version
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Filters
 from ansible_collections.aurora.cluster.plugins.plugin_utils._hosts import entries, here
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import (
@@ -135,7 +134,6 @@ class FilterModule(Filters):
             "_testing_alerts": monitored.testing_alerts,
             "_without_agents": monitored.without_agents,
             "_monitored_on": monitored.monitored_on,
-            "_core_problem": core_version.core_problem,
             "allows": networks.allows,
             "_hosts_files_to_write": hosts_of_plays.hosts_files_to_write,
             "_hosts_left_out": hosts_of_plays.hosts_left_out,

@@ -12,9 +12,11 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from ansible import constants
+from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.module_utils._look.secret_marks import find_issuer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.balancer import AUTHORITY, CERTIFICATES
+from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.core_version import core_problem
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
@@ -78,6 +80,9 @@ def choose_directory(directory: str, only_looks: bool) -> str:
 
 def list_witnesses(hostvars: Any, groups: Groups, source: Mapping[str, Any]) -> list[str]:
     """The filter _secret_witnesses: return the machines that have yet to be asked. source is _common_secrets_source."""
+    # In a user's own playbook, no preflight comes before a role's first change, and this is each role's first filter.
+    if too_old := core_problem():
+        raise AnsibleError(too_old)
     if source["replacing"]:
         return []
     known = Witnesses(hostvars, groups)

@@ -13,9 +13,10 @@ from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
+from ansible import template
 from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
-from ansible.template import Templar, trust_as_template
+from ansible.template import Templar
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import defaults
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.quick_templates import (
@@ -76,7 +77,8 @@ class RoleVariables(Mapping[str, Any]):
 
     def lookup(self, plugin: str, term: str, **options: Any) -> Any:
         """Return what Ansible's lookup() returns in a task of the role."""
-        call = trust_as_template("lookup(__plugin, __term, **__options)")
+        # Not imported by name: an older ansible-core lacks it, and must load the filters to say that it is too old.
+        call = template.trust_as_template("lookup(__plugin, __term, **__options)")
         arguments: dict[str, Any] = {"__plugin": plugin, "__term": term, "__options": options}
         # Ansible would read and check the certificate again for each mention in a template.
         if isinstance(secrets := self._found.get("_common_secrets"), dict):

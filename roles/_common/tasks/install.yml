@@ -1,10 +1,4 @@
 ---
-# In a user's own playbook, no preflight comes before a role's first change.
-- name: Refuse an ansible-core that is too old
-  ansible.builtin.fail:
-    msg: "{{ ansible_version.full | aurora.cluster._core_problem }}"
-  when: ansible_version.full | aurora.cluster._core_problem is string
-
 - name: Check the controller's secrets
   ansible.builtin.include_tasks: check_secrets.yml
   when: _common_witnesses is undefined
