@@ -42,7 +42,7 @@ def _pairs(value: object, filter_name: str) -> list[tuple[str, object]]:
 
 def omit_empty(flags: Mapping[str, object]) -> dict[str, object]:
     """Return typed flags without those whose variable is empty, so that the daemon's own default holds."""
-    return {name: value for name, value in flags.items() if value != ""}
+    return {name: value for name, value in _pairs(flags, "_omit_empty") if value != ""}
 
 
 def mesos_environment(flags: Mapping[str, object]) -> dict[str, str]:

@@ -493,7 +493,7 @@ def test_agents_run_again_where_a_scheduler_does_not_come_back_secured(tmp_path)
 
 
 def test_each_removal_holds_the_lock():
-    texts = [path.read_text() for path in ROOT.glob("playbooks/*.yml")]
+    texts = [path.read_text() for path in ROOT.glob("playbooks/**/*.yml")]
     removals = [text for text in texts if "tasks/plan_removal.yml" in text]
     assert removals
     for text in removals:

@@ -132,7 +132,7 @@ def variables_read(role: str) -> set[str]:
     for path in files:
         if path.suffix in (".yml", ".j2") and path.parent.name != "meta":
             text = path.read_text(encoding="utf-8")
-            found |= set(re.findall(rf"(?<![\w./'-]){role}_[a-z0-9_]+\b(?!\.yml|[(/-])", text))
+            found |= set(re.findall(rf"(?<![\w./'-]){role}_[a-z0-9_]+\b(?!\.yml|\.py|[(/-])", text))
     return found - FLAGS
 
 

@@ -34,9 +34,9 @@ def test_no_run_has_a_plan_with_one_that_is_too_old(monkeypatch):
 
 def test_errors_are_of_a_class_that_every_ansible_core_has():
     """AnsibleFilterError is to get a warning from 2.23 on, and its successor came with 2.19, so that older ones could not say that they are too old."""
-    plugins = Path(preflight.__file__).parents[1]
+    plugins = Path(preflight.__file__).parents[2]
     assert plugins.name == "plugins"
-    texts = {path.name: path.read_text(encoding="utf-8") for path in plugins.rglob("*.py")}
+    texts = {path: path.read_text(encoding="utf-8") for path in plugins.rglob("*.py")}
     assert [
         name for name, text in texts.items() if "AnsibleFilterError" in text or "AnsibleTemplatePluginError" in text
     ] == []

@@ -18,8 +18,8 @@ PRIVATE = re.compile(r"^\s*(from|import) ansible(\.\w+)*(\._[a-z]| import (.*, )
 
 
 def test_one_file_imports_private_parts():
-    found = {path.name for path in PLUGINS.rglob("*.py") if PRIVATE.search(path.read_text(encoding="utf-8"))}
-    assert found == {"_runtime/ansible_private.py"}
+    found = {path for path in PLUGINS.rglob("*.py") if PRIVATE.search(path.read_text(encoding="utf-8"))}
+    assert found == {PLUGINS / "plugin_utils/_runtime/ansible_private.py"}
 
 
 def test_tags_are_checked_only_in_playbooks_that_can_be_found(monkeypatch, tmp_path):
