@@ -1,6 +1,6 @@
 ---
-# Before ensemble.yml, for aurora.cluster.resize alone: those that leave stop for good before anybody counts them out, and where too few could
-# serve meanwhile, all stand still and begin anew with the state of the one that leads. plugins/plugin_utils/_plan/resize.py says when.
+# Before ensemble.yml, only for aurora.cluster.resize. Leaving members stop for good before they are counted out. If too few members could
+# serve meanwhile, all stop and start again with the state of the leader. plugins/plugin_utils/_plan/resize.py says when.
 # What those that left had is put aside at the very end, so that until then the old members can be had back.
 - name: "Stop departing members: {{ _run_title | default('Ensemble') }}"
   hosts: "{{ hostvars | default({}) | aurora.cluster.plan_hosts(_run_component | default(''), ['leave', 'still']) }}"

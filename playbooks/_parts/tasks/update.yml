@@ -1,5 +1,5 @@
 ---
-# The turn of one machine, or of a batch of agents, in update_machines.yml. After one that failed no machine has a turn any more.
+# The turn of one machine, or of a batch of agents, in update_machines.yml. After a failed turn, no other machine gets a turn.
 - name: Update the machine and report any failure
   vars:
     __rows: "{{ __aurora_cluster_updates.rows }}"

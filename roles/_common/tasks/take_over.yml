@@ -1,6 +1,6 @@
 ---
 # Begins with what playbooks/_parts/save.yml has saved, of this member or another. Its daemon stands still. Nothing is deleted, and what it had stays
-# in its place until all that comes instead is on the disk: a run may be cut off, and the disk may be full.
+# in its place until its replacement is on the disk: a run may be interrupted, and the disk may be full.
 - name: "Clean up after any interrupted run: {{ _common_component }}"
   ansible.builtin.file:
     path: "{{ item }}/replaced-by"

@@ -82,7 +82,7 @@ def test_no_playbook_leaves_the_collection(playbook):
 def test_plays_say_themselves_what_safety_rests_on(playbook):
     """A person's ansible.cfg may say otherwise, such as strategy = free."""
     plays = yaml.safe_load((ROOT / f"playbooks/{playbook}.yml").read_text())
-    if playbook == "_parts/look":  # its first play only reads, and the second refuses to go on without a machine
+    if playbook == "_parts/look":  # its first play only reads, and the second refuses to continue without a machine
         plays = [play for play in plays if "hosts" in play][1:]
     assert plays
     for play in [play for play in plays if "hosts" in play]:
