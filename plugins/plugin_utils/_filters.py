@@ -214,6 +214,7 @@ class FilterModule(Filters):
             "_forwarded_ssh": clouds.list_forwarded,
             "_if_exists": clouds.keep_if_exists,
             "_is_deployed": common.is_deployed,
+            "_rotated_passwords": common.list_rotated_passwords,
             "_unwanted_mesos_units": common.list_unwanted_mesos_units,
             "_zookeeper_logins": common.choose_zookeeper_logins,
             "_machine_addresses": firewall.list_addresses,

@@ -12,7 +12,7 @@ import yaml
 
 ROOT = Path(__file__).parents[3]
 LONGEST = 160
-MOST_LONG_ONES = 11
+MOST_LONG_ONES = 10
 CONDITIONS = ("when", "failed_when", "changed_when", "until", "that")
 JINJA = jinja2.Environment()  # noqa: S701 nothing is rendered
 
