@@ -210,7 +210,7 @@ def test_the_playbook_jobs_shows_the_standard_error_of_a_failed_job(cluster, obs
     )
     said = " ".join((done.stdout + done.stderr).split())
     assert done.returncode == 2, said
-    assert "Failed processes: loud Standard error of loud: 12 13 14 15 16 17 18 19 20 no such port" in said, said
+    assert "loud (exit code 3) Standard error of loud: 12 13 14 15 16 17 18 19 20 no such port" in said, said
     assert "such port" not in str(cluster.tasks("example/www-data/prod/loud", "inactive")[0]["taskEvents"])
 
 

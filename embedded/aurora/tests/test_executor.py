@@ -292,7 +292,7 @@ def test_process_is_not_taken_for_its_health_check(agent, execute):
     program = execute(live, health_check_config=checks(interval=0, shell=shell("echo x >> sandbox/checks")))
     assert program.wait(50) == 0
     assert agent.states() == ["TASK_STARTING", "TASK_RUNNING", "TASK_FAILED"]
-    assert agent.updates[-1]["message"] == "Failed processes: health check"
+    assert agent.updates[-1]["message"] == "Failed processes: health check (exit code 7)"
     assert 5 < len((program.sandbox / "checks").read_text().split()) < 15  # no interval is no reason to do nothing else
 
 

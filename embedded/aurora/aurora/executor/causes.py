@@ -4,10 +4,19 @@
 from __future__ import annotations
 
 import errno
+import signal
 import socket
 from pathlib import Path
 
 from . import limits
+
+
+def describe_exit(code: int) -> str:
+    """A negative code is a signal. A shell exits with 128 plus the signal that has ended its command."""
+    names = {number.value: number.name for number in signal.Signals}
+    if code < 0:
+        return f"signal {names.get(-code, -code)}"
+    return f"exit code {code}, probably {names[code - 128]}" if code - 128 in names else f"exit code {code}"
 
 
 def taken(port: int) -> bool:

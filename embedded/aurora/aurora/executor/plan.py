@@ -30,6 +30,7 @@ class Plan:
         self.failed: set[str] = set()
         self.runs: collections.Counter[str] = collections.Counter()
         self.failures: collections.Counter[str] = collections.Counter()
+        self.codes: dict[str, int] = {}  # of its last run
         self.again: dict[str, float] = {}  # when its next run may start
 
     def start(self, name: str) -> None:
@@ -40,6 +41,7 @@ class Plan:
         process = self.processes[name]
         self.running.remove(name)
         self.runs[name] += 1
+        self.codes[name] = code
         self.failures[name] += code > 0
         self.again[name] = now + process.min_duration
         if code == 0 and not process.daemon:
