@@ -93,3 +93,72 @@ def test_update_that_was_rolled_back_is_skipped(run, world):
     assert deploy(run, 3, 2)[0] == 4
     code, _out, err = run("job", "revert", KEY)
     assert (code, "Skipping the later update" in err, versions(world)) == (0, True, {0: 1, 1: 1})
+
+
+def fail_update(run, world, tmp_path, version, count=2):
+    """Its first batch crashes, and stays."""
+    world.fate = lambda task: "TASK_FAILED" if f"sleep {version}" in str(task["assignedTask"]) else "TASK_RUNNING"
+    run.write(seconds=version, instances=count)
+    file = tmp_path / "jobs.aurora"
+    file.write_text(file.read_text().replace("batch_size=2", "batch_size=1, rollback_on_failure=False"))
+    assert "is FAILED" in run("update", "start", "--wait", KEY, "jobs.aurora")[2]
+
+
+@pytest.mark.parametrize("failed", [[(3, 2)], [(3, 4)], [(3, 1)], [(3, 2), (4, 2)]], ids=str)
+def test_revert_after_failed_updates_returns_to_the_last_good_version(run, world, tmp_path, failed):
+    for version in (1, 2):
+        ok(deploy(run, version, 2))
+    for version, count in failed:
+        fail_update(run, world, tmp_path, version, count)
+    assert ok(run("job", "revert", KEY)).count("and which is FAILED\n") == len(failed)
+    assert versions(world) == {0: 2, 1: 2}
+    ok(run("job", "revert", KEY))
+    assert versions(world) == {0: 1, 1: 1}
+
+
+def test_revert_passes_over_a_failed_version_that_was_mended(run, world, tmp_path):
+    ok(deploy(run, 2, 2))
+    fail_update(run, world, tmp_path, 3)
+    ok(deploy(run, 4, 2))
+    ok(run("job", "revert", KEY))
+    assert versions(world) == {0: 2, 1: 2}
+
+
+@pytest.mark.parametrize(("turns", "former"), [(0, 1), (1, 2), (2, 2), (3, 2)])
+def test_aborted_update_is_undone_if_it_has_changed_something(run, world, turns, former):
+    for version in (1, 2):
+        ok(deploy(run, version, 3))
+    run.write(seconds=3, instances=3)
+    ok(run("update", "start", KEY, "jobs.aurora"))
+    world.turns(turns)
+    ok(run("update", "abort", KEY))
+    world.turns()
+    ok(run("job", "revert", KEY))
+    assert versions(world) == dict.fromkeys(range(3), former)
+
+
+@pytest.mark.parametrize(("version", "forgotten"), [(5, False), (2, False), (5, True)])
+def test_revert_does_not_reach_into_a_former_job(run, world, version, forgotten):
+    for former in (1, 2):
+        ok(deploy(run, former, 2))
+    ok(run("job", "killall", KEY))
+    run.write(seconds=version)
+    ok(run("job", "create", "--wait-until=RUNNING", KEY, "jobs.aurora"))
+    ok(run("job", "restart", "--watch-secs=0", KEY))
+    for task in world.scheduler.tasks("KILLED") if forgotten else ():
+        world.scheduler.forget(task)
+    code, out, err = run("job", "revert", KEY)
+    assert (code, out, versions(world)) == (6, "", {0: version, 1: version})
+    assert ("runs a version of update" if forgotten else "was created anew") in err
+    ok(deploy(run, 6, 2))
+    ok(run("job", "revert", KEY))
+    assert versions(world) == {0: version, 1: version}
+
+
+def test_failed_first_update_has_nothing_before_it(run, world, tmp_path):
+    for version in (1, 2):
+        ok(deploy(run, version, 2))
+    ok(run("job", "killall", KEY))
+    fail_update(run, world, tmp_path, 3)
+    code, _out, err = run("job", "revert", KEY)
+    assert (code, "has no version before its update" in err) == (6, True)
