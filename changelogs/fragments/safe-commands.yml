@@ -1,11 +1,13 @@
 ---
 minor_changes:
-  - "``aurora job revert KEY`` shows the difference to the version before the last successful update, and rolls to it. It needs no job file."
+  - "``aurora job revert KEY`` shows the difference to the former good version, and rolls to it. It needs no job file."
   - A failed update or restart prints the instance, the reason and the end of its standard error, also in the module ``aurora_job``.
-    "Out of memory" is said in those words, with the job's limit.
+    "Out of memory" is said in those words, with the job's limit. The reason of a crash names the exit code or the signal.
 bugfixes:
   - "``aurora job restart`` and ``aurora_job`` watch each batch for 30 seconds (``--watch-secs``, ``watch_secs``), stop at the first failure, and fail.
     Before, a restart could end all instances and report success."
+  - "``--wait-until`` of ``aurora job create`` and ``job add`` fails and says why if the job fails or keeps crashing.
+    Before, it reported success or waited for ever."
   - An empty selection no longer means everything, and ``aurora-admin prune_tasks`` sends nothing if no task matches.
     Before, the upstream scheduler then deleted all tasks of the cluster.
   - A closed pipe no longer stops a command halfway with exit code 0. A kill gives up after 254 seconds for a batch.

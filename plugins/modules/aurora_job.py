@@ -295,7 +295,9 @@ class Job:
                 self.fail(f"the job is not running: {summary(bad)}")
             if all(task["status"] == "RUNNING" for task in active):
                 return
-            self.waits_for = summary(active)
+            starting = {task["instance"] for task in active if task["status"] != "RUNNING"}
+            crashed = [task for task in ended if task["instance"] in starting and task["status"] == "FAILED"]
+            self.waits_for = summary(active) + (f". The task before: {summary(crashed)}" if crashed else "")
             time.sleep(1)
 
 

@@ -130,7 +130,7 @@ def test_create_refuses_what_is_there(run):
 
 def test_task_is_tried_again_until_it_has_failed_as_often_as_it_may(run, world):
     world.fate = lambda _task: "TASK_FAILED"
-    ok(run("job", "create", "--wait-until=FINISHED", "example/www-data/prod/once", "jobs.aurora"))
+    assert run("job", "create", "--wait-until=FINISHED", "example/www-data/prod/once", "jobs.aurora")[0] == 4
     (job,) = json.loads(ok(run("job", "status", "--write-json", "example/www-data/prod/once")))
     assert sorted(task["failureCount"] for task in job["inactive"]) == [1, 2, 3]
     assert job["active"] == []

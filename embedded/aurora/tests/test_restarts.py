@@ -64,7 +64,7 @@ def test_first_task_that_ends_stops_the_restart(run, clock, state):
 def test_out_of_memory_is_one_line_everywhere(run, clock):
     clock.event = lambda _instance, _age: "TASK_FAILED"
     said = [run("job", "restart", KEY)[2], run("task", "logs", f"{KEY}/0", "--previous")[2]]
-    ok(run("job", "create", "example/www-data/prod/once", "jobs.aurora", "--wait-until=FINISHED"))
+    said.append(run("job", "create", "example/www-data/prod/once", "jobs.aurora", "--wait-until=FINISHED")[2])
     said.append(ok(run("job", "status", "--brief", "example/www-data/prod/once")))
     for text in said:
         assert "Out of memory: the task needed more than the job's limit of 1 MB" in text

@@ -11,23 +11,11 @@ from ...common.states import KEY, TERMINAL
 from ..clusters import clusters
 from ..exit_codes import BAD_PARAMETER, FAILED, TIMEOUT, Exit, tell, wait
 from .command import ACTIVE, Command, Task, group_by_instance, id_of, instance_of, is_service, last_event, moment, spans
+from .launches import Launch
 from .terminal import make_safe
 
-SETTLED = ("RUNNING", "KILLING", "RESTARTING", "PREEMPTING", "DRAINING", "PARTITIONED", *TERMINAL)
 UNITS = {"numCpus": ("cpus", ""), "ramMb": ("ram", " MB"), "diskMb": ("disk", " MB"), "numGpus": ("gpus", "")}
 KILL_LIMIT = 254  # seconds for a batch, as in upstream's client
-
-
-def await_state(command: Command, instances: set[int] | None = None) -> None:
-    """RUNNING means that no task is still on its way there, FINISHED that none is left."""
-    state = command.options.wait_until
-    passed = {"PENDING": (), "RUNNING": SETTLED, "FINISHED": TERMINAL}[state]
-
-    def reached(tasks: list[Task]) -> bool:
-        return all(task["status"] in passed for task in tasks if instances is None or instance_of(task) in instances)
-
-    if passed:
-        command.watch(f"{command.name} did not reach state {state}", reached, command.options.timeout)
 
 
 def warn_about_sla(tasks: list[Task], doing: str) -> None:
@@ -43,10 +31,11 @@ def create(command: Command) -> None:
         raise Exit(FAILED, 'Cron jobs may only be scheduled with "aurora cron schedule" command')
     description = command.configuration(loaded)
     call = command.hooked("create_job", "createJob", loaded)
+    launch = Launch(command, range(description["instanceCount"]))
     command.api.accept(call(description=description), FAILED)
     page = command.api.page(*command.job.values())
     command.open(page)
-    await_state(command)
+    launch.watch(description["taskConfig"]["isService"])
     if not command.tasks(limit=1):
         raise Exit(
             FAILED, f"Error occurred while creating job {command.name}: the scheduler reports no tasks for the job"
@@ -64,10 +53,11 @@ def add(command: Command) -> None:
     first, count = max(active) + 1, command.options.count
     key = {"jobKey": command.job, "instanceId": instance}
     call = command.hooked("add_instances", "addInstances", instance_id=instance, count=count)
+    launch = Launch(command, range(first, first + count))
     command.api.accept(call(key=key, count=count))
     tell(f"Added instances {spans(range(first, first + count))} to {command.name}")
     command.open(command.api.page(*command.job.values()))
-    await_state(command, {*range(first, first + count)})
+    launch.watch(is_service(active[instance]))
 
 
 # --- asking ----------------------------------------------------------------------------------------------------------
