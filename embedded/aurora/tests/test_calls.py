@@ -144,6 +144,21 @@ def test_login_as_upstreams(guarded):
     assert guarded.call("killTasks", user=web, job=KEY)["responseCode"] == "OK"
 
 
+def test_author_of_an_update_is_the_login(guarded):
+    sally, web = ("sally", "apple"), ("web", 'let,me "in" ü')
+    request = {"taskConfig": TASK, "instanceCount": 1, "settings": {"updateGroupSize": 1}}
+    started = guarded.result("startJobUpdate", user=sally, request=request)
+    assert started["updateSummary"]["user"] == "sally"
+    assert guarded.call("abortJobUpdate", user=web, key=started["key"])["responseCode"] == "OK"
+    events = guarded.result("getJobUpdateDetails", key=started["key"])["details"]["updateEvents"]
+    assert [event["user"] for event in events] == ["sally", "web"]
+    settings = guarded.scheduler.updates.known["www-data/prod/web"]["settings"]
+    body = {"description": {"taskConfig": SERVICE, "instanceCount": 2, "settings": settings}, "login": "sally"}
+    headers = {"Content-Type": "application/json", "Authorization": mesos.basic(*web)}
+    assert get(f"{guarded.url}/apibeta/startJobUpdate", json.dumps(body).encode(), headers)[0] == 200
+    assert guarded.scheduler.updates.known["www-data/prod/hello"]["user"] == "web"
+
+
 def test_every_change_needs_a_permission_of_its_own(aurora):
     """For the job that is changed, by whatever name a call has it."""
     calls = aurora.api.calls

@@ -50,7 +50,7 @@ CALLS = {
     "getJobUpdates": lambda s, query: s.updates.find(query),
     "startJobUpdate": lambda s, **request: s.updates.start(**request),
     **{
-        f"{v}JobUpdate": lambda s, job, message=None, v=v: s.updates.change(v, job, message)
+        f"{v}JobUpdate": lambda s, job, message=None, login=None, v=v: s.updates.change(v, job, message, login)
         for v in ("pause", "resume", "abort")
     },
     **ADMIN,
@@ -132,21 +132,21 @@ class Api(web.Handler):
 
     def respond(self, call):
         """As upstream, everybody may ask, but not with a wrong password; a change takes the permission to make it."""
-        needed = calls.permission(call.name, call.values)
+        needed, user = calls.permission(call.name, call.values), None
         if self.program.realm and (needed or self.headers.get("Authorization")):
             user = self.user()
             if needed and not self.program.realm.permits(user, needed):
                 return calls.response("AUTH_FAILED", f"Subject {user} lacks permission {':'.join(needed)}")
         if self.program.state != "ACTIVE":
             return calls.response("ERROR_TRANSIENT", "Storage is not READY: this scheduler is not the leader")
-        return calls.answer(self.program.scheduler, call.name, call.values)
+        return calls.answer(self.program.scheduler, call.name, call.values, user)
 
     # --- the calls of older clients ----------------------------------------------------------------------------------
 
     def authorize(self, call, arguments):
-        """Everybody may ask; who wants a change needs the permission to make it, for all jobs or this one."""
+        """Everybody may ask; who wants a change needs the permission to make it, for all jobs or this one. Returns the login."""
         if not self.program.realm or call.startswith("get"):
-            return
+            return None
         user = self.user()
         wanted = ["thrift.AuroraAdmin" if call in ADMIN else "thrift.AuroraSchedulerManager", call]
         if call not in ADMIN:
@@ -154,6 +154,7 @@ class Api(web.Handler):
             wanted += [job[part] for part in KEY if part in job]
         if not self.program.realm.permits(user, wanted):
             raise web.Problem(403, f"User {user} lacks permission {':'.join(wanted)}")
+        return user
 
     def post_apibeta(self, parts):
         # A page of another site cannot post this type without the browser asking first.
@@ -163,7 +164,7 @@ class Api(web.Handler):
             raise web.Problem(404, f"A call is one of {', '.join(CALLS)}")
         try:
             arguments = json.loads(self.body or b"{}")
-            self.authorize(parts[0], arguments)
+            arguments = calls.sign_call(parts[0], arguments, self.authorize(parts[0], arguments))
             with contextlib.nullcontext() if parts[0] in calls.UNLOCKED else self.program.scheduler.changing():
                 answer = call(self.program.scheduler, **arguments)
         except (Refused, OSError) as error:

@@ -342,13 +342,19 @@ def permission(call: str, arguments: Fields) -> list[str]:
     return ["thrift.AuroraSchedulerManager", call, *(job[part] for part in KEY if part in job)]
 
 
+def sign_call(call: str, arguments: Fields, login: str | None) -> Fields:
+    """Return the arguments, with the login for the calls that record it. It replaces one that a client has sent."""
+    return {**arguments, "login": login} if call in update_calls.CHANGING else arguments
+
+
 def response(code: str, message: str | None = None, **more: Any) -> Fields:
     """Return the envelope of every answer."""
     return {"responseCode": code, "details": [{"message": message}] if message else [], **more}
 
 
-def answer(scheduler: Scheduler, call: str, arguments: Fields) -> Fields:
+def answer(scheduler: Scheduler, call: str, arguments: Fields, login: str | None = None) -> Fields:
     """Return the response to one of Aurora's calls."""
+    arguments = sign_call(call, arguments, login)
     server: Fields = {"serverInfo": {"clusterName": scheduler.flags.cluster_name, "statsUrlPrefix": ""}}
     try:
         if call not in TABLE:

@@ -85,7 +85,7 @@ def get_diff(scheduler: Scheduler, request: Fields) -> Answer:
     return {"getJobUpdateDiffResult": {name: describe_groups(found) for name, found in groups.items()}}
 
 
-def start(scheduler: Scheduler, request: Fields, message: str | None = None) -> Answer:
+def start(scheduler: Scheduler, request: Fields, message: str | None = None, login: str | None = None) -> Answer:
     description, only = read_request(scheduler, request)
     settings, key = accept_settings(request["settings"]), description["taskConfig"]["job"]
     most = max(0, description["instanceCount"] - 1)  # an update of which all instances fail has failed
@@ -93,7 +93,7 @@ def start(scheduler: Scheduler, request: Fields, message: str | None = None) -> 
     if strangers := {*(only or ())} - {*scheduler.updates.configs(key)} - {*range(description["instanceCount"])}:
         raise Refused(f"These instances do not exist and would not be added by the update: {sorted(strangers)!s:.200}")
     try:
-        started = scheduler.updates.start(description, only, message, trim=True)
+        started = scheduler.updates.start(description, only, message, trim=True, login=login)
     except Updating as error:  # others' clients go on with the one in progress
         raise Refused(str(error), describe_latest(scheduler, key)) from None
     return describe_latest(scheduler, key) if started else UNCHANGED
@@ -108,7 +108,7 @@ def describe_latest(scheduler: Scheduler, key: Fields) -> Fields:
 def make_change_call(verb: str) -> Call:
     """Return the call that aborts, pauses, resumes or rolls back an update."""
 
-    def call(scheduler: Scheduler, key: Fields, message: str | None = None) -> Answer:
+    def call(scheduler: Scheduler, key: Fields, message: str | None = None, login: str | None = None) -> Answer:
         if not (found := find(scheduler, {"key": key})):
             raise Refused(f"Update {key.get('id')} not found for job {path_of(key['job'])}")
         status, reached = found[0]["status"], {*CHANGES[verb].values()}
@@ -116,7 +116,7 @@ def make_change_call(verb: str) -> Call:
             return f"The update is already {status}."
         if status not in GOING:  # which may be an earlier one, and the job's latest is not meant
             raise Refused(f"The update of {path_of(key['job'])} is {status}, which does not let it {verb}")
-        scheduler.updates.change(verb, key["job"], message)
+        scheduler.updates.change(verb, key["job"], message, login)
         return None
 
     return call

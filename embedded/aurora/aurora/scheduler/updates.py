@@ -164,10 +164,10 @@ class Updates:
             "unchanged": [i for i in new if i in old and i not in changed],
         }
 
-    def start(self, description, instances=None, message=None, trim=False):
-        """The new update's id, or None where nothing would change."""
+    def start(self, description, instances=None, message=None, trim=False, login=None):
+        """The new update's id, or None where nothing would change. Without a login, its author is whom the client names."""
         config, settings = description["taskConfig"], description["settings"]
-        key, user = config["job"], str(config.get("owner", {}).get("user", ""))
+        key, user = config["job"], login or str(config.get("owner", {}).get("user", ""))
         change, old = self.diff(key, description, instances, trim, any_count=trim), self.configs(key)
         touched = sorted([*change["add"], *change["remove"], *(i for group, _old in change["update"] for i in group)])
         check_shape(settings, SETTINGS, "settings")
@@ -193,11 +193,12 @@ class Updates:
         self.to(update, "ROLLING_FORWARD", message)
         return update["id"]
 
-    def to(self, update, status, message=None):
+    def to(self, update, status, message=None, login=None):
         path = path_of(update["job"])
         log.info("update of %s is %s: %s", path, status, message)
         message = message and str(message)[:MESSAGE]
         event = {"status": status, "timestampMs": int(time.time() * 1000), "message": message}
+        event |= {"user": login} if login else {}
         try:
             self.store.put(path, {**update, "status": status, "events": [*update["events"], event]}, "updates")
         except Refused as error:  # it has become too large
@@ -208,11 +209,11 @@ class Updates:
         if status in ENDS:
             self.trim_history(update["job"])
 
-    def change(self, verb, key, message=None):
+    def change(self, verb, key, message=None, login=None):
         update = self.known.get(path_of(key), {"status": "unknown"})
         if update["status"] not in CHANGES[verb]:
             raise Refused(f"The update of {path_of(key)} is {update['status']}, which does not let it {verb}")
-        self.to(update | ({"done": []} if verb == "rollback" else {}), CHANGES[verb][update["status"]], message)
+        self.to(update | ({"done": []} if verb == "rollback" else {}), CHANGES[verb][update["status"]], message, login)
 
     def tick(self):
         for update in [update for update in self.known.values() if update["status"] in PAUSES]:
