@@ -17,6 +17,7 @@ import pytest
 from conftest import free_port, get, started, until, words
 from seeded_calls import NAMES, UPDATE_CHANGES, Calls
 from served import JOB, TASK, ask
+from test_no_effect import CHECKS
 
 SEEDS, LENGTH = range(12), 80
 ENDED_BY_ITSELF = ("ROLLED_FORWARD", "ROLLED_BACK")
@@ -190,3 +191,8 @@ def test_an_update_that_is_asked_for_again_is_not_called_done(server, upstream, 
     until("its task", lambda: upstream.tasks("example/twice/prod/web"))
     code, _out, err = upstream.aurora(*start, "--wait")
     assert (code, "is being updated" in err) == (10, True), err
+
+
+@pytest.mark.parametrize("check", CHECKS)
+def test_commands_without_their_effect_say_so(upstream, tmp_path, check):
+    check(upstream.aurora, lambda *words: upstream.aurora(*words, command="usr/bin/aurora-admin"), tmp_path)

@@ -272,8 +272,8 @@ def test_restart_tells_what_does_not_run_again(run, world):
     world.fate = lambda _task: "TASK_STARTING"
     code, _out, err = run("job", "restart", "--timeout=1", "--watch-secs=0", KEY)
     assert (code, err.splitlines()[1:]) == (9, ["Instances [0] did not return to RUNNING (timed out after 1 s)"])
-    code, _out, err = run("job", "restart", "example/www-data/prod/none")
-    assert (code, err) == (0, "No tasks to restart found for job example/www-data/prod/none\n")
+    ok(run("job", "killall", KEY))
+    assert run("job", "restart", KEY)[::2] == (0, f"No tasks to restart found for job {KEY}\n")
     assert run("job", "restart", "example/www-data/prod/none/0")[0] == 6
 
 

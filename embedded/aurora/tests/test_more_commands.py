@@ -222,6 +222,8 @@ def test_drain_spares_jobs_that_would_have_too_few_tasks(run, double, tmp_path):
 
 def test_admin_calls(run, double):
     double.answers["slaDrainHosts"] = {"statuses": [{"host": "h1", "mode": "DRAINING"}]}
+    double.answers["maintenanceStatus"] = {"statuses": [{"host": "h1", "mode": "NONE"}]}
+    assert run("sla_host_drain", "--hosts=h1,h2", "example")[0] == 6
     assert run("sla_host_drain", "--hosts=h1", "example")[2] == "h1 is in state: DRAINING\n"
     policy = {"percentageSlaPolicy": {"percentage": 95.0, "durationSecs": 1800}}
     drained = {"hosts": {"hostNames": ["h1"]}, "defaultSlaPolicy": policy, "timeoutSecs": 604800}

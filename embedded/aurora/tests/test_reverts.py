@@ -149,7 +149,7 @@ def test_revert_does_not_reach_into_a_former_job(run, world, version, forgotten)
         world.scheduler.forget(task)
     code, out, err = run("job", "revert", KEY)
     assert (code, out, versions(world)) == (6, "", {0: version, 1: version})
-    assert ("runs a version of update" if forgotten else "was created anew") in err
+    assert ("runs a version of update" if forgotten else "was created again") in err
     ok(deploy(run, 6, 2))
     ok(run("job", "revert", KEY))
     assert versions(world) == {0: version, 1: version}

@@ -2,6 +2,7 @@
 """Calls of Aurora's interface at /api of the leading scheduler. What nobody has taken is called again, within limits."""
 
 import http.client
+import itertools
 import json
 import re
 import time
@@ -22,6 +23,10 @@ LOCKED = "The job is locked by an active update: run 'aurora update abort', or w
 CREATING = re.compile(r"rpc=(createJob|scheduleCronJob|replaceCronTemplate)\b")
 NO_MEMBER = "Ask the operator to add your login to the job's role"
 NO_CREATING = "Members deploy services with 'aurora update start'. Ask the operator to create other jobs"
+ROUNDING = (
+    "The quota is missed by less than 0.01 cores. The scheduler does not round, so 3 times 0.1 cores exceed 0.3. "
+    "Ask the operator for 0.01 cores more, or lower the job's cpu"
+)
 
 
 class Unreached(ConnectionRefusedError):
@@ -31,6 +36,13 @@ class Unreached(ConnectionRefusedError):
 def words(response: dict[str, Any]) -> str:
     """What the scheduler says in its answer."""
     return ", ".join(detail.get("message") or "Unknown error" for detail in response.get("details", []))
+
+
+def is_near_quota(reason: str) -> bool:
+    """Return whether a refusal shows an excess of 0.00 cores, or two amounts that differ only by a rounding error."""
+    numbers = sorted(map(float, re.findall(r"\d+\.\d+", reason)))
+    close = any(0 < larger - smaller < 1e-6 for smaller, larger in itertools.pairwise(numbers))
+    return "quota" in reason.lower() and (close or bool(re.search(r"exceeded by 0[.,]00 core", reason)))
 
 
 class Api:
@@ -68,6 +80,8 @@ class Api:
         reason = words(response) or f"request failed with {response.get('responseCode')}"
         if response.get("responseCode") == "AUTH_FAILED" and re.search("JobScoped|AuroraSchedulerManager", reason):
             more = [NO_CREATING if CREATING.search(reason) else NO_MEMBER]
+        if is_near_quota(reason):
+            more = [ROUNDING]
         raise Exit(refused, "\n".join([f"Scheduler {self.url}: {reason}", *more]))
 
     def request(self, name: str, **arguments: Any) -> dict[str, Any]:

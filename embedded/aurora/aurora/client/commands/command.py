@@ -9,6 +9,7 @@ import time
 import webbrowser
 from typing import Any, Callable
 
+from ...common.cron import check_schedule
 from ...common.reasons import find_last_event, summarize_reason
 from ...common.states import KEY, TERMINAL
 from ...protocol.structures import ENUMERATIONS
@@ -153,6 +154,13 @@ class Command:
             describe.configuration, loaded.data, loaded.ports, clusters().get(self.cluster, {}).get("images")
         )
 
+    def describe_cron(self, loaded: Any) -> dict[str, Any]:
+        """The JobConfiguration of a cron job. The upstream scheduler stores a schedule that never fires, and then refuses it."""
+        description = self.configuration(loaded)
+        if why := check_schedule(description["cronSchedule"]):
+            raise Exit(BAD_CONFIG, f"Error loading configuration: {self.file}: {why}")
+        return description
+
     def hooked(self, method: str, call: str, loaded: Any = None, **given: Any) -> Callable[..., dict[str, Any]]:
         """api.request for this call, between the hooks of the job's file. given are upstream's arguments for them."""
         loaded = loaded or (self.loaded if self.file else None)
@@ -198,6 +206,15 @@ class Command:
         """The JobConfigurations of the cron jobs of a role, or of all roles."""
         jobs = self.api.call("getJobs", BAD_PARAMETER, **({"ownerRole": role} if role else {})).get("configs", [])
         return [job for job in jobs if job.get("cronSchedule")]
+
+    def find_cron(self) -> dict[str, Any] | None:
+        return next((job for job in self.crons(self.job["role"]) if job["key"] == self.job), None)
+
+    def require_job(self) -> None:
+        """Refuse a key of which the scheduler has neither tasks, even ended ones, nor a schedule."""
+        if not self.tasks(limit=1) and not self.find_cron():
+            jobs = f"aurora job list {self.cluster}/{self.job['role']}"
+            raise Exit(BAD_PARAMETER, f"Job {self.name} does not exist. To see the jobs of its role, run `{jobs}`")
 
     def reasons(self, key: dict[str, str] | None = None) -> dict[str, str]:
         """task -> why it is PENDING, as far as the scheduler knows."""

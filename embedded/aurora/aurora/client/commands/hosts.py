@@ -113,7 +113,7 @@ def empty(api: Api, hosts: list[str]) -> None:
 
 def sla_drain(api: Api, given: Options) -> None:
     """Leave it to the scheduler when each task can move; does not wait."""
-    hosts, promise = names(given.hosts, given.filename), {"percentage": given.default_percentage}
+    hosts, promise = meant(api, given), {"percentage": given.default_percentage}
     policy = {"percentageSlaPolicy": {**promise, "durationSecs": given.default_duration}}
     timeout = given.force_drain_timeout
     found = api.call("slaDrainHosts", hosts={"hostNames": hosts}, defaultSlaPolicy=policy, timeoutSecs=timeout)

@@ -66,5 +66,6 @@ def increase(api: Api, given: argparse.Namespace) -> None:
     now = amounts(api.call("getQuota", ownerRole=given.role).get("quota", {}))
     more = {"numCpus": given.cpu, "ramMb": given.ram, "diskMb": given.disk}
     wanted = {name: now.get(name, 0) + value for name, value in more.items()}
-    tell(f"Quota for {given.role}: {', '.join(f'{UNITS[n][0]} {now.get(n, 0):g} -> {v:g}' for n, v in wanted.items())}")
+    wanted["numCpus"] = max(wanted["numCpus"], round(wanted["numCpus"], 9))  # 0.7 + 0.1 is less than 0.8
     put(api, given.role, wanted)
+    tell(f"Quota for {given.role}: {', '.join(f'{UNITS[n][0]} {now.get(n, 0):g} -> {v:g}' for n, v in wanted.items())}")

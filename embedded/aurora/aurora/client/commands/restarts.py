@@ -101,6 +101,7 @@ def restart(command: Command) -> None:
             BAD_PARAMETER, f"--max-total-failures must not be negative, got {command.options.max_total_failures}"
         )
     if not (instances := command.meant(strict=True)):
+        command.require_job()
         tell(f"No tasks to restart found for job {command.name}")
         return
     Restart(command).run(instances)

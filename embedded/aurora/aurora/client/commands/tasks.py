@@ -87,6 +87,8 @@ def run(command: Command) -> None:
         closed, shut_out = 0, False
         for host, done in pool.map(one, tasks):
             print(*(f"{host}:  {line}" for line in done.stdout.splitlines()), sep="\n", flush=True)
+            if done.returncode not in (0, 255):
+                tell(f"The command exited with code {done.returncode} on {host}")
             without_shell = done.returncode != 0 and NO_SHELL in done.stdout
             closed += done.returncode == 255 or without_shell  # the first is of ssh itself
             shut_out = shut_out or without_shell or (done.returncode == 255 and "Permission denied" in done.stdout)

@@ -95,7 +95,7 @@ def cron_lines(job: dict[str, Any]) -> list[str]:
 
 def diff_cron(command: Command, loaded: Any, key: dict[str, str]) -> None:
     """Compare with the scheduler's template, because getJobUpdateDiff refuses cron jobs."""
-    made = command.configuration(loaded)
+    made = command.describe_cron(loaded)
     old = next((job for job in command.crons(key["role"]) if job["key"] == key), None)
     config = same.kept({**made["taskConfig"], "job": key}, [old["taskConfig"]] if old else [])
     description = {**made, "key": key, "taskConfig": config}
@@ -207,6 +207,8 @@ def follow(command: Command, key: dict[str, Any], wanted: str = "ROLLED_FORWARD"
         if (status := found[0]["state"]["status"]) != shown:
             shown = status
             print(f"Current state {shown}", flush=True)
+            if shown in PAUSED:
+                tell(f"Waiting until somebody runs `aurora update resume {command.name}` or aborts the update")
         command.report(command.tasks(statuses=["PENDING"]))
     if shown != wanted:
         update = details(command, key)

@@ -71,7 +71,9 @@ def up(found: list[int], seconds: int, total: int | None = None) -> float:
 
 
 def job_uptimes(command: Command) -> list[int]:
-    return uptimes(command.tasks(statuses=LIVE), time.time())
+    if not (tasks := command.tasks(statuses=LIVE)):
+        command.require_job()
+    return uptimes(tasks, time.time())
 
 
 def task_up_count(command: Command) -> None:
