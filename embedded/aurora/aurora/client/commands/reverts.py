@@ -27,7 +27,9 @@ def list_history(command: Command) -> list[Update]:
             born = max(born, begun)
     own = [update for update in found if update["state"]["createdTimestampMs"] > born]
     if found and not own:
-        raise Exit(BAD_PARAMETER, f"{command.name} was created again at {moment(born)}, after its last update. {REMEDY}")
+        raise Exit(
+            BAD_PARAMETER, f"{command.name} was created again at {moment(born)}, after its last update. {REMEDY}"
+        )
     return own
 
 
