@@ -144,7 +144,7 @@ class Api(web.Handler):
     # --- the calls of older clients ----------------------------------------------------------------------------------
 
     def authorize(self, call, arguments):
-        """Everybody may ask; who wants a change needs the permission to make it, for all jobs or this one. Returns the login."""
+        """Everybody may ask; who wants a change needs the permission to make it in all jobs or this job. Returns the login."""
         if not self.program.realm or call.startswith("get"):
             return None
         user = self.user()

@@ -343,7 +343,7 @@ def permission(call: str, arguments: Fields) -> list[str]:
 
 
 def sign_call(call: str, arguments: Fields, login: str | None) -> Fields:
-    """Return the arguments, with the login for the calls that record it. It replaces one that a client has sent."""
+    """Return the arguments, with the login for the calls that record it. A client cannot name another login."""
     return {**arguments, "login": login} if call in update_calls.CHANGING else arguments
 
 
