@@ -1,11 +1,13 @@
 ---
 minor_changes:
-  - cluster_balancer - an instance gets requests only after its job's health check has passed. Its task is RUNNING only when the route's port answers
+  - cluster_balancer - an instance gets requests only while its job's health check passes. Its task is RUNNING only when the route's port answers
     at the announced address, and fails after ``mesos_slave_ready_timeout``. A stopped task waits for open requests, up to ``mesos_slave_finish_timeout``.
   - cluster_balancer - a route takes the keys ``timeout``, ``sticky``, ``keepalive``, ``retry`` and ``protocol`` (``grpc`` or ``tcp``). A TCP route gives a
     job a fixed port on the balancers.
   - examples/shop - a Flask application with Redis, which ``docs/jobs.md`` takes from its directory to an address. ``hello_world`` copies it to
     ``/root/examples`` on the first machine of ``devtools``. After ``make ssh``, ``aurora task run`` and ``aurora task ssh`` work.
+  - clients - ``aurora update start``, ``aurora job restart``, ``aurora_job`` and the plan of ``jobs`` warn if the watch may end before the health check
+    can end a broken instance. ``hello_web`` watches for 60 seconds.
 bugfixes:
   - cluster_balancer - no POST is lost on an idle connection, a slow request is not repeated, and a route's ``health`` is not fooled by a redirect to
     HTTPS or by busy workers. A name's own certificate wins over a wildcard, and host names are encoded as by IDNA 2008.

@@ -17,7 +17,7 @@ class Endpoint(NamedTuple):
 
 
 def is_starting(data: bytes | None) -> bool:
-    """Return whether the executor has yet to say that the instance is ready."""
+    """Return whether the executor says that the instance is not ready: not yet, or not while its health check fails."""
     try:
         return json.loads(data or b"")["starting"] is True
     except (ValueError, LookupError, TypeError, RecursionError):

@@ -231,6 +231,8 @@ class Job:
             code, out, err = self.module.run_command([self.timeout, f"{left:.1f}", self.client, *arguments])
             self.changed |= arguments[:2] in CHANGING and code in (0, LATE)
         self.complaint = err.strip()
+        for warning in re.findall(r"(?m)^WARNING: (.*watch.secs=.*)", err):
+            self.module.warn(f"{self.key}: {warning}")
         command = " ".join(["aurora", *arguments])
         if code == LATE:
             late = f"within {self.module.params['timeout']} s"

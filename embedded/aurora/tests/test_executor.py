@@ -265,7 +265,7 @@ def test_service_that_falls_ill_fails_after_so_many_checks(agent, execute):
     assert agent.states() == ["TASK_STARTING", "TASK_RUNNING", "TASK_FAILED"]
     reason, _bracket, about = agent.updates[-1]["message"].partition(" (command ")
     assert reason == "Failed health check! The health check exited with code 1"
-    assert f", run in the directory above the sandbox: {program.sandbox.parent}). To allow more failures" in about
+    assert f", run in the directory above the sandbox: {program.sandbox.parent}). Read the program's log." in about
     assert len((program.sandbox / "checks").read_text().split()) == asked + 3
 
 

@@ -10,8 +10,9 @@ from aurora.executor import health
 from aurora.executor.job import HealthChecks, HttpCheck
 
 GOOD, BAD = None, "it is ill"
-SLOW = "Failed health check! it is ill. For a slow start, raise initial_interval_secs (now %d)."
-ILL = "Failed health check! it is ill. To allow more failures, raise max_consecutive_failures (now %d)."
+LATE = "GET / did not respond within 1 s (timeout_secs)"
+SLOW = "Failed health check! it is ill. Read the program's log. If it only starts slowly, raise initial_interval_secs (now %d)."
+ILL = "Failed health check! it is ill. Read the program's log. If it recovers by itself, raise max_consecutive_failures (now %d)."
 
 
 @pytest.mark.parametrize(
@@ -31,7 +32,7 @@ ILL = "Failed health check! it is ill. To allow more failures, raise max_consecu
             {"min_consecutive_successes": 2, "max_consecutive_failures": 1},
             [GOOD, BAD, GOOD, BAD, GOOD, BAD],
             "Failed health check! Not enough successful health checks in time. Last failure: it is ill. "
-            "For a slow start, raise initial_interval_secs (now 15).",
+            "Read the program's log. If it only starts slowly, raise initial_interval_secs (now 15).",
         ),
     ],
 )
@@ -40,6 +41,23 @@ def test_row_of_checks(said, results, expected):
     verdicts = [judge.hear(result) for result in results]
     assert [verdict for verdict in verdicts[:-1] if verdict] == []
     assert (verdicts[-1] or ("runs" if judge.runs else "not yet")) == expected
+
+
+@pytest.mark.parametrize(
+    ("results", "failing"),
+    [
+        ([GOOD, BAD], True),
+        ([GOOD, BAD, GOOD], False),
+        ([GOOD, BAD, LATE], True),
+        ([GOOD, LATE, LATE], False),  # it may only be busy
+        ([GOOD, LATE, LATE, LATE], True),
+        ([GOOD, LATE, LATE, GOOD, LATE], False),
+    ],
+)
+def test_task_is_unfit_for_requests_even_in_its_grace_period(results, failing):
+    judge = health.Judge(HealthChecks(initial_interval_secs=600, max_consecutive_failures=2))
+    assert [judge.hear(result) for result in results] == [None] * len(results)
+    assert judge.failing == failing
 
 
 @pytest.fixture(scope="module")

@@ -12,6 +12,7 @@ import pytest
 from aurora.executor import job, reports, task
 from aurora.executor.settings import Register, Settings
 from conftest import until
+from kazoo.exceptions import NoNodeError
 
 KILL = task.Stop(reports.KILLED, "Instructed to kill task.")
 HOST = "127.0.0.3"  # the announced address
@@ -49,7 +50,10 @@ def start(zk, zookeeper, open_path):
 
     def list_members():
         names = zk.get_children(path) if zk.exists(path) else []
-        return {name: json.loads(zk.get(f"{path}/{name}")[0]) for name in names}
+        try:
+            return {name: json.loads(zk.get(f"{path}/{name}")[0]) for name in names}
+        except NoNodeError:  # the executor has just replaced it
+            return list_members()
 
     def run(route=(), bind=HOST, limits=(), auth="", name="web", **more):
         server.bind((bind, 0))
@@ -101,6 +105,51 @@ def test_task_is_starting_until_its_check_passes_and_its_port_answers(start, ope
     assert web.wait_for("TASK_RUNNING") == "Task is healthy."
     del member["starting"]
     assert web.members() == {node: member}
+
+
+def list_marks(web):
+    return ["starting" in member for member in web.members().values()]
+
+
+def test_task_gets_no_requests_while_its_check_fails(start, open_path):
+    web, well = start(health_check_config=WELL), open_path / "sandbox/well"
+    web.server.listen()
+    until("it is announced", web.members)
+    well.touch()
+    web.wait_for("TASK_RUNNING")
+    [ready] = web.members()
+    well.unlink()
+    until("it is marked", lambda: list_marks(web) == [True])
+    assert ready not in web.members()  # balancers would not read that node again
+    well.touch()
+    until("it is ready again", lambda: list_marks(web) == [False])
+    assert len(web.updates()) == 1
+
+
+def test_task_whose_check_fails_again_before_its_port_answers_is_not_running(start, open_path):
+    def wait_for_checks(count):
+        checked = count_checks(open_path)
+        until("it was checked again", lambda: count_checks(open_path) > checked + count)
+
+    web, well = start(health_check_config=WELL), open_path / "sandbox/well"
+    until("it is announced", web.members)
+    for step in (well.touch, well.unlink, web.server.listen):
+        step()
+        wait_for_checks(4)
+    assert (list_marks(web), web.updates()) == ([True], [])
+    well.touch()
+    web.wait_for("TASK_RUNNING")
+
+
+def test_task_without_a_route_keeps_its_node_while_its_check_fails(start, open_path):
+    web, well = start(name="other", health_check_config=WELL), open_path / "sandbox/well"
+    before = until("it is announced", web.members)
+    well.touch()
+    web.wait_for("TASK_RUNNING")
+    well.unlink()
+    checked = count_checks(open_path)
+    until("it was checked again", lambda: count_checks(open_path) > checked + 3)
+    assert web.members() == before
 
 
 def test_task_without_a_check_that_listens_only_on_loopback_fails(start):

@@ -42,6 +42,7 @@ def play(*arguments: str) -> str:
 def test_a_rolling_update_loses_no_request():
     before, tools = tasks(), CLUSTER.machine("devtools1")
     text = (ROOT / "playbooks/files/hello_web.aurora").read_text().replace("Hello Web", f"Hello {time.time():.0f}")
+    text = text.replace("watch_secs=60", "watch_secs=3")  # the next instance stops sooner, which saves two minutes
     tools.check_output("printf %%s %s >/tmp/hello_web.aurora", text)
     tools.check_output(f"aurora update start {JOB} /tmp/hello_web.aurora --wait")
     assert len(tasks() - before) == 2

@@ -23,6 +23,7 @@ PAGE = (ROOT / "docs/jobs.md").read_text()
 SECTIONS = dict(re.findall(r"^## (.*?)\n(.*?)(?=^## |\Z)", PAGE, re.MULTILINE | re.DOTALL))
 WEB = "example/shop/prod/web"
 UPDATE = f"aurora update start --wait {WEB} shop.aurora"
+HURRY = "sed -i s/watch_secs=60/watch_secs=5/ shop.aurora"  # saves minutes where the watch is not under test
 READY_TIMEOUT = 60  # instead of five minutes
 
 
@@ -134,9 +135,10 @@ def _files_restored():
     run("mv /var/tmp/app.py /var/tmp/shop.aurora .")
 
 
+@pytest.mark.usefixtures("_files_restored")
 def test_the_shop_starts_and_takes_an_order():
     start, order = read_blocks("Start the shop")
-    run(start)
+    run(f"{HURRY}\n{start}")
     said = run(order)
     assert re.search(r"Shop 1\.0 on mesos-slave\d", said)
     assert "Order 1 is accepted" in said
@@ -173,7 +175,7 @@ def test_a_release_that_answers_500():
     ],
 )
 def test_a_bad_release(change, reason):
-    said = run(f"{change}\n{UPDATE}", succeeds=False)
+    said = run(f"{change}\n{HURRY}\n{UPDATE}", succeeds=False)
     assert "ROLLED_BACK" in said
     assert reason in said
     assert_both_serve("1.1")
@@ -181,8 +183,21 @@ def test_a_bad_release(change, reason):
 
 @pytest.mark.usefixtures("_clients", "_files_restored")
 def test_a_slow_release():
-    run(f"""echo 'import time; time.sleep(20); VERSION = "slow"' >>app.py\n{UPDATE}""")
+    run(f"""echo 'import time; time.sleep(20); VERSION = "slow"' >>app.py\n{HURRY}\n{UPDATE}""")
     assert_both_serve("slow")
+
+
+@pytest.mark.operation
+@pytest.mark.usefixtures("_files_restored")
+def test_a_release_that_breaks_after_its_first_checks():
+    before = read_pages("/")
+    fault = (
+        "import time; BEGAN = time.time(); app.before_request(lambda: ('', 500) if time.time() > BEGAN + 12 else None)"
+    )
+    said = run(f"echo {shlex.quote(fault)} >>app.py\n{UPDATE}", succeeds=False)
+    assert "ROLLED_BACK" in said
+    assert "HTTP 500" in said
+    assert read_pages("/") == before
 
 
 @pytest.mark.operation
@@ -193,6 +208,7 @@ def test_a_release_from_an_archive():
     job = re.sub(r"(?m)^install = .*\n", install, (ROOT / "examples/shop/shop.aurora").read_text())
     run(f"""
         printf %s {shlex.quote(job)} >shop.aurora
+        {HURRY}
         sed -i 's/"1.1"/"1.2"/' app.py
         mkdir -p /srv/files; tar --create --gzip --file /srv/files/shop-1.2.tar.gz app.py
         systemd-run --unit files python3 -m http.server --directory /srv/files 8000

@@ -7,8 +7,10 @@ from typing import NoReturn
 
 from ...common.states import TERMINAL, WAITING
 from ..exit_codes import BAD_PARAMETER, FAILED, Exit, tell
+from ..watch_time import note_short_watch
 from . import failures
-from .command import Command, Task, group_by_instance, has_been, id_of, instance_of, is_service, spans
+from .command import ACTIVE, Command, Task, group_by_instance, has_been, id_of, instance_of, is_service, spans
+from .jobs import json_of
 
 
 def is_complete(task: Task) -> bool:
@@ -95,6 +97,14 @@ class Restart:
             self.stop(f"All instances were restarted, but instances {spans(self.failed)} keep failing")
 
 
+def warn_about_watch(command: Command, instance: int) -> None:
+    """A watch of 0 seconds is the user's choice to watch nothing."""
+    if watch := command.options.watch_secs:
+        for task in command.tasks(call="getTasksStatus", statuses=ACTIVE, instanceIds=[instance]):
+            for note in note_short_watch(json_of(task["assignedTask"]["task"]), watch, "--watch-secs"):
+                tell(f"WARNING: {note}")
+
+
 def restart(command: Command) -> None:
     if command.options.max_total_failures < 0:
         raise Exit(
@@ -104,6 +114,7 @@ def restart(command: Command) -> None:
         command.require_job()
         tell(f"No tasks to restart found for job {command.name}")
         return
+    warn_about_watch(command, instances[0])
     Restart(command).run(instances)
     command.open(command.api.page(*command.job.values()))
     print(f"Job {command.name} restarted successfully")

@@ -15,6 +15,7 @@ from ...common.states import KEY, TERMINAL
 from ..client import words
 from ..exit_codes import BAD_PARAMETER, FAILED, UNKNOWN, Exit, tell
 from ..job_files import same
+from ..watch_time import note_short_update
 from . import failures
 from .command import Command, Task, created, has_been, last_event, moment, parse, spans
 from .jobs import json_of
@@ -146,6 +147,8 @@ def key_of(command: Command) -> dict[str, Any]:
 def start(command: Command) -> None:
     loaded = command.read()
     wanted = request(command, loaded)
+    for note in note_short_update(loaded.data):
+        tell(f"WARNING: {note}")
     if command.options.strict and (absent := {*(command.instances or ())} - {*command.active()}):
         tell(f"Instances {spans(absent)} are not active. --strict does not stop an update, as in Apache's client")
     for group in show_change(command, wanted):

@@ -12,6 +12,7 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from ..job_files import config, describe
+from ..watch_time import note_short_update
 from .scope import add_short_forms, may_be_within
 from .tracing import Trace
 
@@ -139,7 +140,8 @@ def is_helper(path: str, names: Plain) -> bool:
 
 
 def note_update_settings(data: Plain) -> Iterator[str]:
-    """Yield the settings of a service with which the playbook cannot finish an update by itself."""
+    """Yield the settings of a service with which the playbook cannot finish an update by itself, or cannot judge it."""
+    yield from note_short_update(data)
     given = data["update_config"]
     if (given.get("update_strategy") or {}).get("autopause_after_batch"):
         yield "autopause_after_batch: a run fails when an update pauses; continue with `aurora update resume`"

@@ -1,0 +1,77 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The warning about a watch that may end before the health check can fail a task."""
+
+import itertools
+
+import pytest
+import test_commands
+import test_many_jobs
+from aurora.client import watch_time
+from aurora.executor.health import Judge
+from aurora.executor.job import HealthChecks
+from conftest import REPO
+from test_commands import KEY, ok
+
+run, world, many = test_commands.run, test_commands.world, test_many_jobs.many
+JOB = """
+task = Task(processes=[Process(name='run', cmdline='serve {{thermos.ports[%s]}}')], resources=Resources(cpu=0.1, ram=MB, disk=MB))
+jobs = [Service(cluster='example', role='www-data', environment='prod', name='hello', task=task, update_config=UpdateConfig(watch_secs=%d), %s)]
+"""
+SHELL = "HealthCheckConfig(health_checker=HealthCheckerConfig(shell=ShellHealthChecker(shell_command='true')))"
+NOTE = "=1 may report success for instances that fail their health check, because the check needs up to 22 s"
+
+
+@pytest.mark.parametrize(
+    ("port", "watch", "more", "warns"),
+    [
+        ("health", 1, "", True),
+        ("http", 1, "announce=Announcer(portmap={'health': 'http'})", True),
+        ("http", 1, f"health_check_config={SHELL}", True),
+        ("health", 22, "", False),
+        ("http", 1, "", False),  # nothing is checked
+    ],
+)
+def test_update_and_plan_warn(run, many, tmp_path, port, watch, more, warns):
+    many.texts = {"a.aurora": JOB % (port, watch, more)}
+    notes = many.read()["jobs"][KEY.partition("/")[2]]["notes"]
+    assert [note.startswith(f"watch_secs{NOTE}") for note in notes] == [True] * warns
+    (tmp_path / "a.aurora").write_text(many.texts["a.aurora"])
+    code, _out, err = run("update", "start", KEY, tmp_path / "a.aurora")
+    assert (code, f"WARNING: watch_secs{NOTE}" in err) == (0, warns)
+
+
+@pytest.mark.parametrize("watch", [0, 1])
+def test_restart_warns_unless_it_watches_nothing(run, tmp_path, watch):
+    (tmp_path / "a.aurora").write_text(JOB % ("health", 45, ""))
+    ok(run("job", "create", "--wait-until=RUNNING", KEY, "a.aurora"))
+    code, _out, err = run("job", "restart", f"--watch-secs={watch}", KEY)
+    assert (code, "WARNING" in err, f"--watch-secs{NOTE}" in err) == (0, watch, watch)
+
+
+def test_job_of_another_executor_gets_no_note():
+    assert [watch_time.note_short_watch(data, 1, "watch_secs") for data in ({"name": "other"}, [], 7)] == [[]] * 3
+
+
+def test_least_watch_is_what_the_executor_needs():
+    for initial, failures, successes in itertools.product((0, 4, 21), (0, 2), (0, 1, 3, 9)):
+        config = HealthChecks(
+            initial_interval_secs=initial, max_consecutive_failures=failures, min_consecutive_successes=successes
+        )
+        judge, seconds = Judge(config), 11  # for each check, with its pause
+        while not judge.runs:
+            judge.hear(None)
+        while not judge.hear("it hangs"):
+            seconds += 11
+        job = {
+            "health_check_config": {**config._asdict(), "health_checker": {"shell": "true"}},
+            "task": {"processes": []},
+        }
+        assert watch_time.compute_least_watch(job) == seconds
+
+
+@pytest.mark.parametrize("path", ["examples/shop/shop.aurora", "playbooks/files/hello_web.aurora"])
+def test_samples_watch_for_long_enough(config, monkeypatch, path):
+    monkeypatch.chdir((REPO / path).parent)
+    [name] = config.names(str(REPO / path))
+    job = config.load(str(REPO / path), name).data
+    assert job["update_config"]["watch_secs"] >= watch_time.compute_least_watch(job) > 0
