@@ -17,6 +17,7 @@ from pathlib import Path
 
 import jinja2
 import yaml
+from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.balancer import match_encoded
 from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.routes import describe_backends, parse_routes
 
 # Debian's kazoo, which the watcher uses too.
@@ -116,6 +117,7 @@ class Balancer:
         balancer |= {"tcp_clients": ["127.0.0.1"]}
         loader = jinja2.FileSystemLoader(ROLE / "templates")
         templates = jinja2.Environment(loader=loader, trim_blocks=True, undefined=jinja2.StrictUndefined)  # noqa: S701 - not HTML
+        templates.filters["aurora.cluster._match_encoded"] = match_encoded
         for name in ("haproxy.cfg", "routes.map", "certificates.list"):
             text = templates.get_template(f"{name}.j2").render(balancer=balancer | values, draft=False)
             (self.base / "settings" / name).write_text(text)
