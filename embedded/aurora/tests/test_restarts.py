@@ -6,6 +6,7 @@ import time
 import pytest
 import test_commands
 from test_commands import JOB, KEY, ok
+from test_scheduler import offer
 
 run, world = test_commands.run, test_commands.world
 MESOS = "Memory limit exceeded: Requested: 33MB Maximum Used: 33MB\n\nMEMORY STATISTICS: \ncache 4096"
@@ -59,6 +60,16 @@ def test_first_task_that_ends_stops_the_restart(run, clock, state):
     assert (code, out, clock.untouched()) == (4, "", [1, 2])
     assert f"instances [0] failed. Aborting\nInstance 0 {state} on h1: " in err
     assert err.endswith(f"run: aurora task logs {KEY}/0 --previous --stderr\n")
+
+
+@pytest.mark.parametrize(("seconds", "timeout", "told"), [(8, 0, False), (40, 0, True), (40, 3, True)])
+def test_only_a_lasting_want_of_resources_is_told(run, world, clock, monkeypatch, seconds, timeout, told):
+    place, offered = world.scheduler.place, clock.now + seconds
+    monkeypatch.setattr(
+        world.scheduler, "place", lambda offers: place(offers if clock.now > offered else [offer(cpus=0.001)])
+    )
+    code, _out, err = run("job", "restart", "--watch-secs=0", *[f"--timeout={timeout}"] * bool(timeout), f"{KEY}/0")
+    assert (bool(code), "PENDING: Insufficient: cpus" in err) == (bool(timeout), told), err
 
 
 def test_out_of_memory_is_one_line_everywhere(run, clock):

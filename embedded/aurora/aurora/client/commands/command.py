@@ -23,6 +23,7 @@ Task = dict[str, Any]
 ACTIVE = [state for state in ENUMERATIONS["ScheduleStatus"] if state not in (*TERMINAL, "INIT")]
 LIVE = ["RUNNING", "KILLING", "RESTARTING", "PREEMPTING", "DRAINING", "PARTITIONED"]
 LONGEST_PAUSE = 5  # seconds between two looks at what is waited for
+BRIEF = 15  # seconds that a task may be PENDING only because Mesos has yet to offer what another task has freed
 
 
 def spans(instances: Any) -> str:
@@ -89,6 +90,7 @@ class Command:
         self.options = options
         self.file = getattr(options, "file", None) or getattr(options, "config", None)
         self.told: dict[str, str] = {}  # task -> what was last said of it
+        self.first_seen: dict[str, float] = {}
         self.job: dict[str, str] = {}
         self.instances: list[int] | None = None
         if {"PATTERN", "ROLE"} & {*options.arguments}:
@@ -228,12 +230,15 @@ class Command:
 
     # --- waiting -----------------------------------------------------------------------------------------------------
 
-    def report(self, tasks: list[Task]) -> None:
-        """Say what has changed since the last look: states, and why a task is PENDING."""
+    def report(self, tasks: list[Task], last: bool = False) -> None:
+        """Say what has changed since the last look: states, and why a task stays PENDING. last: no further look follows."""
         waiting = any(task["status"] == "PENDING" for task in tasks)
         reasons, news = self.reasons() if waiting else {}, dict[str, list[int]]()
         for task in tasks:
             name, status = task["assignedTask"]["taskId"], task["status"]
+            age = time.monotonic() - self.first_seen.setdefault(name, time.monotonic())
+            if status == "PENDING" and age < BRIEF and not last:
+                continue
             reason = reasons.get(name) if status == "PENDING" else summarize_reason(task)
             text = f"{status}: {reason}" if reason else status
             if self.told.get(name) != text and (reason or status != "PENDING"):
@@ -252,10 +257,11 @@ class Command:
         while True:
             tasks = self.tasks()
             earlier -= {t["assignedTask"]["taskId"] for t in tasks if t["status"] not in (*TERMINAL, "RUNNING")}
-            self.report([task for task in tasks if task["assignedTask"]["taskId"] not in earlier])
+            late = time.monotonic() > end
+            self.report([task for task in tasks if task["assignedTask"]["taskId"] not in earlier], last=late)
             if done(tasks):
                 return
-            if time.monotonic() > end:
+            if late:
                 raise Exit(TIMEOUT, f"{what} (timed out after {limit} s)")
             time.sleep(turn)
             turn = pause or min(LONGEST_PAUSE, turn * 1.2)
