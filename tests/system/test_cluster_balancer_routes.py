@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import contextlib
+import csv
 import http.client
 import json
 import socket
@@ -71,6 +72,55 @@ def test_timeout_lets_one_route_be_slow_and_pause(balancer):
         assert request(balancer.port, "/pause", Host="own") == (200, "ab")
         instance.delay = 2
         assert [request(balancer.port, Host=host)[0] for host in ("own", "other")] == [200, 504]
+
+
+def open_websocket(balancer, host):
+    connection = socket.create_connection(("127.0.0.1", balancer.port), 60)
+    headers = "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ=="
+    connection.sendall(f"GET / HTTP/1.1\r\nHost: {host}\r\n{headers}\r\n\r\n".encode())
+    assert connection.recv(1000).startswith(b"HTTP/1.1 101")
+    return connection
+
+
+def test_timeout_lets_the_websockets_of_one_route_be_idle_for_longer(balancer):
+    instance = Instance("idle")
+    with routed(balancer, {"tunnel_timeout": 2}, timeout=600), announced(balancer, JOB, instance):
+        wait_for_all(balancer, instance)
+        with open_websocket(balancer, "own") as own, open_websocket(balancer, "other") as other:
+            assert other.recv(1000) == b""
+            own.sendall(b"echo\n")
+            assert own.recv(1000) == b"echo\n"
+
+
+@pytest.mark.parametrize("protocol", ["http", "tcp"])
+def test_a_client_that_never_closes_its_side_holds_no_connection(balancer, protocol):
+    def count_sessions():
+        rows = csv.DictReader(request(balancer.status_port, "/routes;csv")[1].removeprefix("# ").splitlines())
+        return sum(int(row["scur"]) for row in rows if row["pxname"] in ("web", "tcp:own") and row["type"] == "0")
+
+    port, instance = free_port(), Instance("closing")
+    route = {"job": JOB, "protocol": "tcp", "listen": port} if protocol == "tcp" else JOB
+    with configured(balancer, {"own": route}, client_timeout=1), announced(balancer, JOB, instance):
+        client = (
+            socket.create_connection(("127.0.0.1", port), 60) if protocol == "tcp" else open_websocket(balancer, "own")
+        )
+        with client:
+            client.sendall(b"echo\nGET / HTTP/1.0\r\n\r\n"[5 * (protocol == "tcp") :])
+            while client.recv(1000):
+                pass
+            until("the balancer has closed it", lambda: not count_sessions(), 20)
+
+
+@pytest.mark.parametrize("protocol", ["http", "tcp"])
+def test_a_client_that_has_closed_its_side_gets_a_slow_answer(balancer, protocol):
+    port, instance = free_port(), Instance("slow")
+    instance.delay = 3
+    route = {"job": JOB, "protocol": "tcp", "listen": port} if protocol == "tcp" else {"job": JOB, "timeout": 60}
+    with configured(balancer, {"own": route}, client_timeout=1), announced(balancer, JOB, instance):
+        with socket.create_connection(("127.0.0.1", port if protocol == "tcp" else balancer.port), 60) as client:
+            client.sendall(b"GET / HTTP/1.1\r\nHost: own\r\n\r\n")
+            client.shutdown(socket.SHUT_WR)
+            assert client.recv(1000).startswith(b"HTTP/1.1 200")
 
 
 def test_sticky_keeps_a_client_on_its_instance_over_a_reload(balancer):
