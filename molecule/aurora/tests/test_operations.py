@@ -48,16 +48,6 @@ def test_a_restart_costs_no_task_and_no_request():
     assert operation.after.keys() == operation.before.keys()
 
 
-def test_another_scheduler_takes_over_from_one_that_is_killed(clients):
-    leading, updates = leader(), list_updates(clients, JOB)
-    assert updates
-    with Operation("kill -9 of the leader") as operation:
-        CLUSTER.machine(leading).check_output("systemctl kill --kill-who=main --signal=KILL aurora-scheduler")
-        leader()
-    assert operation.after.keys() == operation.before.keys()
-    assert (read_cron_and_quota(clients), list_updates(clients, JOB)) == (CREATED, updates)
-
-
 def test_an_update_goes_on_when_the_leader_is_killed():
     """The client that waits for it goes on, too."""
     wait_for_all_schedulers()
@@ -76,6 +66,17 @@ def test_an_update_goes_on_when_the_leader_is_killed():
     assert (said.rc, said.stdout.splitlines()[-1]) == (0, "Current state ROLLED_FORWARD"), said
     assert operation.lost == 0
     assert not operation.after.keys() & operation.before.keys()
+
+
+def test_another_scheduler_takes_over_from_one_that_is_killed(clients):
+    wait_for_all_schedulers()
+    leading, updates = leader(), list_updates(clients, JOB)
+    assert updates
+    with Operation("kill -9 of the leader") as operation:
+        CLUSTER.machine(leading).check_output("systemctl kill --kill-who=main --signal=KILL aurora-scheduler")
+        leader()
+    assert operation.after.keys() == operation.before.keys()
+    assert (read_cron_and_quota(clients), list_updates(clients, JOB)) == (CREATED, updates)
 
 
 def test_a_drained_agent_gives_its_tasks_to_the_others():
