@@ -116,11 +116,14 @@ def test_a_client_that_has_closed_its_side_gets_a_slow_answer(balancer, protocol
     port, instance = free_port(), Instance("slow")
     instance.delay = 3
     route = {"job": JOB, "protocol": "tcp", "listen": port} if protocol == "tcp" else {"job": JOB, "timeout": 60}
-    with configured(balancer, {"own": route}, client_timeout=1), announced(balancer, JOB, instance):
-        with socket.create_connection(("127.0.0.1", port if protocol == "tcp" else balancer.port), 60) as client:
-            client.sendall(b"GET / HTTP/1.1\r\nHost: own\r\n\r\n")
-            client.shutdown(socket.SHUT_WR)
-            assert client.recv(1000).startswith(b"HTTP/1.1 200")
+    with (
+        configured(balancer, {"own": route}, client_timeout=1),
+        announced(balancer, JOB, instance),
+        socket.create_connection(("127.0.0.1", port if protocol == "tcp" else balancer.port), 60) as client,
+    ):
+        client.sendall(b"GET / HTTP/1.1\r\nHost: own\r\n\r\n")
+        client.shutdown(socket.SHUT_WR)
+        assert client.recv(1000).startswith(b"HTTP/1.1 200")
 
 
 def test_sticky_keeps_a_client_on_its_instance_over_a_reload(balancer):
