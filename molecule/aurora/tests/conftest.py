@@ -15,6 +15,7 @@ from pathlib import Path
 
 import pytest
 from scenario import ROOT, Scenario
+from team_week import VARIABLES
 from web_clients import lose_no_request
 
 CLUSTER = Scenario("mol-aurora", Path(__file__).parents[1] / "inventory.yml")
@@ -23,6 +24,12 @@ JOB = "example/www-data/prod/six"
 COUNT = 6
 FIGURES: list[tuple[str, ...]] = [("OPERATION", "TOOK", "WITHOUT A LEADER", "TASKS LOST", "ALL RAN AFTER")]
 REQUESTS: list[str] = []
+WITH_POLICY = """
+jobs = [Service(
+    cluster='example', role='www-data', environment='prod', name='shop', instances=2, constraints={'host': 'limit:1'},
+    sla_policy=CountSlaPolicy(count=1, duration_secs=%d),
+    task=Task(processes=[Process(name='wait', cmdline='exec sleep 100000')], resources=Resources(cpu=0.1, ram=16*MB, disk=16*MB)))]
+"""
 
 
 def ask_leader_health(name: str, timeout: int) -> int | None:
@@ -149,6 +156,21 @@ def play(playbook: str, **variables: object) -> str:
     run = CLUSTER.play(f"playbooks/{playbook}.yml", variables=confirmed, timeout=3600)
     assert run.status == 0, run.said
     return run.words
+
+
+@pytest.fixture(scope="module")
+def secured(tmp_path_factory) -> dict[str, object]:
+    return {
+        **VARIABLES,
+        "aurora_cluster_security": "tls",
+        "aurora_cluster_secrets_directory": str(tmp_path_factory.getbasetemp() / "secrets"),
+    }
+
+
+@pytest.fixture
+def security(secured) -> dict[str, str]:
+    """The variables that the cluster runs with, so that the last tests also pass if the earlier ones are not selected."""
+    return secured if Path(secured["aurora_cluster_secrets_directory"]).exists() else {}
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:

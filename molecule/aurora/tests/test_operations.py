@@ -5,7 +5,6 @@ from __future__ import annotations
 
 import gzip
 import hashlib
-import json
 import os
 import shutil
 import tarfile
@@ -21,6 +20,7 @@ from conftest import (
     COUNT,
     JOB,
     NAMES,
+    WITH_POLICY,
     Operation,
     all_running,
     leader,
@@ -32,7 +32,7 @@ from conftest import (
 )
 from kept_state import CREATED, create_cron_and_quota, list_updates, read_cron_and_quota, spoil_cron_and_quota
 from scenario import ROOT
-from team_week import VARIABLES, Week, join_team
+from team_week import Week, join_team
 
 
 @pytest.fixture(scope="module")
@@ -90,12 +90,6 @@ def test_a_drained_agent_gives_its_tasks_to_the_others():
 
 
 SHOP = "example/www-data/prod/shop"
-WITH_POLICY = """
-jobs = [Service(
-    cluster='example', role='www-data', environment='prod', name='shop', instances=2, constraints={'host': 'limit:1'},
-    sla_policy=CountSlaPolicy(count=1, duration_secs=%d),
-    task=Task(processes=[Process(name='wait', cmdline='exec sleep 100000')], resources=Resources(cpu=0.1, ram=16*MB, disk=16*MB)))]
-"""
 
 
 @pytest.fixture
@@ -205,15 +199,6 @@ def test_the_embedded_scheduler_takes_over_the_jobs_and_gives_them_back(clients)
         assert (read_cron_and_quota(clients), list_updates(clients, JOB)) == (CREATED, [])
 
 
-@pytest.fixture(scope="module")
-def secured(tmp_path_factory) -> dict[str, object]:
-    return {
-        **VARIABLES,
-        "aurora_cluster_security": "tls",
-        "aurora_cluster_secrets_directory": str(tmp_path_factory.getbasetemp() / "secrets"),
-    }
-
-
 @pytest.mark.parametrize("way", ["authentication", "tls"])
 def test_a_cluster_that_runs_is_secured(way, secured):
     secured = {**secured, "aurora_cluster_security": way}
@@ -245,12 +230,6 @@ def test_the_cluster_stands_failures_without_loss(security):
     assert operation.after.keys() == operation.before.keys()
 
 
-@pytest.fixture
-def security(secured) -> dict[str, str]:
-    """The variables that the cluster runs with, so that the last tests also pass if the earlier ones are not selected."""
-    return secured if Path(secured["aurora_cluster_secrets_directory"]).exists() else {}
-
-
 def has_faulty_client(archive: str) -> bool:
     with tarfile.open(archive) as tar:
         return any(name.endswith("/zookeeper-3.4.14.jar") for name in tar.getnames())
@@ -273,60 +252,3 @@ def test_a_start_script_with_its_own_new_java_is_refused_before_a_scheduler_stop
     assert run.status != 0
     assert f"{program} (aurora_scheduler_program) would run Java 17" in run.words
     assert [CLUSTER.machine(name).check_output(asked) for name in NAMES] == before
-
-
-LISTENER = """
-from http.server import BaseHTTPRequestHandler, HTTPServer
-
-class Listener(BaseHTTPRequestHandler):
-    def do_POST(self):
-        print(self.rfile.read(int(self.headers["Content-Length"])).decode(), flush=True)
-        self.send_response(200)
-        self.end_headers()
-
-HTTPServer(("", 8900), Listener).serve_forever()
-"""
-WAITING = """
-jobs = [Service(
-    cluster='example', role='www-data', environment='prod', %s,
-    task=Task(processes=[Process(name='wait', cmdline='exec sleep 100000')], resources=Resources(cpu=0.1, ram=16*MB, disk=16*MB)))]
-"""
-
-
-def test_a_dedicated_agent_a_tier_and_a_webhook_work(security):
-    one = CLUSTER.machine("one")
-    one.check_output(
-        "printf %%s %s >/run/listener.py && "
-        "systemd-run --unit=listener --property=StandardOutput=append:/run/events python3 /run/listener.py",
-        LISTENER,
-    )
-    attributes = "{{ {'dedicated': 'www-data/db'} if inventory_hostname == 'three' else {} }}"
-    play("mesos_slave", mesos_slave_attributes=attributes, **security)
-    # One instance for each agent, so only the attribute keeps the third one waiting.
-    everywhere = WAITING % "name='everywhere', instances=3, constraints={'host': 'limit:1'}"
-    dedicated = WAITING % "name='db', tier='batch', constraints={'dedicated': 'www-data/db'}"
-    with run_job("everywhere", everywhere, 2), run_job("db", dedicated, 1) as running:
-        others = tasks("example/www-data/prod/everywhere")[0].values()
-    [(task_id, task)] = running.items()
-    assert (task["slaveHost"], task["task"]["tier"]) == ("three", "batch")
-    assert {other["slaveHost"]: other["task"]["tier"] for other in others} == dict.fromkeys(
-        ("one", "two"), "preemptible"
-    )
-
-    deadline = time.monotonic() + 300
-    while task_id not in (events := one.check_output("cat /run/events")):
-        assert time.monotonic() < deadline, events
-        time.sleep(1)
-    assert {json.loads(line)["task"]["status"] for line in events.splitlines() if task_id in line} == {"RUNNING"}
-
-
-def test_the_removal_of_an_agent_waits_for_an_sla_policy(security):
-    """The last test, because the agent does not come back."""
-    with run_job("shop", WITH_POLICY % 3600, 2) as running:
-        agent = max(task["slaveHost"] for task in running.values())
-        said = play("remove", machines=agent, mesos_slave_drain_timeout=60, **security)
-    named = f"www-data/prod/shop (1 of its instances must have run for 3600 s) on {agent}"
-    assert f"After that, the drain continues with a warning: {named}" in said
-    assert f"so it goes on against them: {named}" in said
-    assert CLUSTER.machine(agent).run("systemctl is-active mesos-agent").stdout.strip() == "inactive"
-    assert agent not in {task["slaveHost"] for task in all_running().values()}
