@@ -8,3 +8,4 @@ minor_changes:
 bugfixes:
   - Both cloud roles refuse a variable that would have no effect, such as ``root_disk`` with an offering that fixes the size.
   - On CloudStack, an egress rule for one destination no longer counts as a rule for all destinations, and a tag may contain ``~``.
+    An offering's name means the offering of the machine's zone.

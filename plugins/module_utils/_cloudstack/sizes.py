@@ -80,20 +80,14 @@ def check_root_disk(lookup, wish, template, offering):
         )
 
 
-def data_disk_of(lookup, wish):
+def data_disk_of(lookup, wish, zone):
     """The parameters of a deployment for a data disk."""
     name, size = wish["name"], wish["data_disk"]
     if not wish["disk_offering"]:
         if size is not None:
             lookup.problem(name, "data_disk requires disk_offering to be set")
         return {}
-    row = lookup.find(
-        name,
-        "disk offering",
-        wish["disk_offering"],
-        lookup.list("listDiskOfferings"),
-        ("id", "displaytext", "disksize"),
-    )
+    row = lookup.find_offering(name, "disk offering", wish["disk_offering"], zone)
     if row is None:
         return {}
     fixed = integer(row.get("disksize")) or None

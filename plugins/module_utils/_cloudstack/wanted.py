@@ -21,6 +21,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.templat
 
 # Of a key, and of a value.
 LONGEST_TAG = 255
+OFFERINGS = {"offering": "listServiceOfferings", "disk offering": "listDiskOfferings"}
 
 
 class Resolver(Lookup):
@@ -56,14 +57,25 @@ class Resolver(Lookup):
             self._lists[known] = [row for row in listed if text(row.get("id")) or command == "listSSHKeyPairs"]
         return self._lists[known]
 
+    def find_offering(self, machine: str, kind: str, wanted: str | None, zone: dict | None) -> dict | None:
+        """Zones may have offerings of the same name. A machine that exists keeps an offering that its zone has lost."""
+        described = ("id", "displaytext", "disksize")
+        of_zone = self.list(OFFERINGS[kind], zoneid=zone["id"]) if zone else []
+        if wanted and find_all(wanted, of_zone):
+            return self.find(machine, kind, wanted, of_zone, described)
+        found = self.find(machine, kind, wanted, self.list(OFFERINGS[kind]), described)
+        if found and zone:
+            self.refuse_new(
+                machine, f"{kind} {wanted} is not available in zone {zone.get('name')}: use a different {kind}"
+            )
+        return found
+
     def machine(self, wish):
         """What the wish for one machine means here, or None."""
         name = wish["name"]
         tags = self.tags(wish, self._cluster)
         zone = self.find(name, "zone", wish["zone"], self.list("listZones"), ("id", "description"))
-        offering = self.find(
-            name, "offering", wish["offering"], self.list("listServiceOfferings"), ("id", "displaytext")
-        )
+        offering = self.find_offering(name, "offering", wish["offering"], zone)
         if zone is None:
             return None
         if str(zone.get("allocationstate")).lower() == "disabled":
@@ -72,7 +84,7 @@ class Resolver(Lookup):
             )
         template = find_template(self, name, wish["template"], zone["id"], self._scope) if wish["template"] else None
         size = size_of(self, wish, offering) if offering else {}
-        data_disk = data_disk_of(self, wish)
+        data_disk = data_disk_of(self, wish, zone)
         groups = self._security_groups(wish, zone)
         own_group = bool(self._group) and self._group not in wish["security_groups"]
         key_pairs = self._key_pairs(wish)

@@ -12,9 +12,15 @@ def list_zones(request: Request) -> list[dict]:
     return filtered(request, request.cloud.rows["zone"], ("name", "networktype"))
 
 
+def select_offerings(request: Request, kind: str) -> list[dict]:
+    """An offering without zones is available in all zones."""
+    zone = request.get("zoneid")
+    return [row for row in request.cloud.rows[kind] if not zone or zone in row.get("_zones", [zone])]
+
+
 @command("listServiceOfferings", "list", "serviceoffering")
 def list_offerings(request: Request) -> list[dict]:
-    return filtered(request, request.cloud.rows["offering"], ("name",))
+    return filtered(request, select_offerings(request, "offering"), ("name",))
 
 
 @command("listTemplates", "list", "template")
@@ -73,7 +79,7 @@ def list_network_offerings(request: Request) -> list[dict]:
 
 @command("listDiskOfferings", "list", "diskoffering")
 def list_disk_offerings(request: Request) -> list[dict]:
-    return filtered(request, request.cloud.rows["diskoffering"], ("name",))
+    return filtered(request, select_offerings(request, "diskoffering"), ("name",))
 
 
 @command("listVolumes", "list", "volume")

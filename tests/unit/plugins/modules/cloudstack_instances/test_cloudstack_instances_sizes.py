@@ -38,6 +38,21 @@ def test_an_offering_of_any_size_gets_the_size_that_is_wished(run, double):
     assert "cpus (actual: 2; configured: 4)" in warning
 
 
+@pytest.mark.parametrize(("kind", "option"), [("offering", "offering"), ("diskoffering", "disk_offering")])
+def test_an_offering_is_that_of_the_machines_zone(run, double, kind, option):
+    zones = {name: double.cloud.by_name("zone", name)["id"] for name in ("basic", "advanced")}
+    row = {**double.cloud.by_name("offering", "Small"), "name": "Local", "disksize": 5}
+    double.cloud.add(kind, {**row, "id": "there", "_zones": [zones["advanced"]]})
+    refused(run, double, {option: "Local"}, "offering Local is not available in zone basic")
+
+    double.cloud.add(kind, {**row, "id": "here", "_zones": [zones["basic"]]})
+    assert run(**one(**{option: "Local"}))["deployed"] == ["a"]
+
+    double.cloud.rows[kind].pop()
+    again = run(**one(**{option: "Local"}))
+    assert (again["failed"], again["changed"]) == (False, False)
+
+
 def test_what_a_constrained_offering_fixes_is_left_out(run, double):
     assert run(**one(offering="Constrained", cpus=4, memory=4096, cpu_mhz=2000))["failed"] is False
     assert double.machine("a")["memory"] == 4096
