@@ -1,0 +1,54 @@
+---
+release_summary: >-
+  Real applications lose no request in an update, and the commands are safe with both schedulers. Some defaults have changed. ``docs/porting.md`` names
+  them, and the steps from 1.0.
+security_fixes:
+  - aurora_scheduler - a guard module makes the upstream scheduler refuse a job whose tasks name another key, and ignore a pruning that matches nothing.
+    In a secured cluster, the guard closes the pages that stop the scheduler. ``audit`` says whether the guard is loaded.
+  - jobs - a job file could read any file of the operator. It now gets only the files below ``jobs_from``, the files that the same git repository
+    tracks, and those in ``jobs_may_read``. With ``jobs_only``, a quota rises only if ``jobs_raise_quotas`` is set. The plans warn of a job with the
+    role ``root``, and of a job role whose user may use sudo.
+  - Members' settings, backups, the plan file of ``jobs`` and the archive of ``collect`` stay out of git. Check whether you have committed
+    ``client-settings`` or ``backups``, and change those passwords.
+  - A controller with other secrets, or with none, is refused before the first change, also with ``--limit``, ``--tags`` or a single role.
+    ``monitoring`` and ``devtools`` used to install that controller's secrets.
+  - On CloudStack, a template's name means only the project's, the account's and the provider's templates for amd64. Before, a newer template that another
+    account had published under that name was used. ``provision`` warns of machines that were created from such a template.
+minor_changes:
+  - cluster_balancer - an instance gets requests only while its job's health check passes. Its task is RUNNING only when the route's port answers.
+    A stopped task waits for open requests. The clients warn if an update's watch is too short for the health check.
+  - cluster_balancer - a route takes the keys ``timeout``, ``sticky``, ``keepalive``, ``retry`` and ``protocol`` (``grpc`` or ``tcp``). A TCP route gives a
+    job a fixed port on the balancers.
+  - examples/shop - a Flask application with Redis, which ``docs/jobs.md`` takes from its directory to an address.
+  - "``aurora job revert KEY`` shows the difference to the former good version, and rolls to it. It needs no job file."
+  - A failed update or restart prints the instance, the reason and the end of its standard error, also in the module ``aurora_job``.
+  - Members of teams can use ``aurora job create`` and ``aurora cron schedule`` with an upstream scheduler that has loaded the guard.
+  - The embedded scheduler has cron jobs and quotas, and keeps the last ten updates of a job. Its page of a job begins with the job's health and last failure.
+    ``import_jobs`` and ``replace_scheduler`` move cron jobs and quotas in both directions.
+  - A Mesos master that stops or crashes leaves the leader election immediately. The other masters no longer wait for its ZooKeeper session to expire.
+  - The clients start faster. Logs and the observer's pages stay fast on an agent with thousands of ended tasks.
+  - On CloudStack, public ports open in isolated networks and VPC tiers too, and so do team ports with ``static_nat``.
+  - plan, status - show when ``site`` would change or start the firewall. ``status`` also shows a nightly backup that has failed or is overdue.
+  - A key in ``<role>_options`` stays valid when a later release adds a variable for it, unless the inventory sets both.
+  - A fresh clone works without ``make``, and Python 3.14 is supported. ``make test`` needs no root; ``make test-all`` runs all that it ran before.
+bugfixes:
+  - "``aurora job restart`` and ``aurora_job`` watch each batch, stop at the first failure, and fail. Before, a restart could end all instances and succeed."
+  - An empty selection no longer means everything. Before, ``aurora-admin prune_tasks`` without a match made the upstream scheduler delete all tasks.
+  - Commands no longer report success without their result. That happened with ``--wait-until`` and a failed job, with a cron run that was dropped,
+    with a closed pipe, and with ``update start`` during another update. ``cron schedule`` refuses a date that does not exist.
+  - The clients accept what Apache's clients accept, such as killing a job without tasks, or ``job diff`` of a cron job.
+  - cluster_balancer - no POST is lost on an idle connection, a slow request is not repeated, and a route's ``health`` is not fooled by a redirect to
+    HTTPS or by busy workers. A name's own certificate wins over a wildcard.
+  - The balancer's watcher and the executor connect to ZooKeeper again after a failure of DNS. A watcher that cannot read ZooKeeper fires an alert.
+  - executor - the grace period of a health check lasts its whole time, an error status is unhealthy, and a failed check explains itself.
+    Writing to ``/dev/stdout`` or ``/dev/stderr`` no longer erases a process's log.
+  - "``jobs`` no longer fails when it would create or change a quota. ``import_jobs`` and ``replace_scheduler`` no longer leave out an instance that an
+    update was replacing."
+  - Playbooks work with Ansible's default ``inject_facts_as_vars``, with a fact cache, and with several playbooks in one command.
+    With ``ansible_become`` in the inventory, the firewall still refuses rules that would lock out the controller.
+  - Variables of your other roles, such as ``backup_keep_days``, ``machines`` or ``restart``, no longer stop a playbook or change what it does.
+  - A package that a component newly needs is installed before the component restarts. A failed installation no longer makes ``reset`` remove a package
+    that you installed later. A repository in ``<role>_package_source`` that does not answer fails the run.
+  - A certificate that is not valid now no longer replaces a deployed one. After a machine's address has changed, ``restart`` issues a certificate for it.
+  - Both cloud roles refuse a variable that would have no effect. On CloudStack, an offering's name means the offering of the machine's zone.
+  - A task's metrics above 10 MB, and a scheduler's backup above 1024 MB, are refused before they fill the memory.
