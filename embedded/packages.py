@@ -142,6 +142,7 @@ def import_packages(options: argparse.Namespace) -> None:
                 path = options.directory / Path(member.name).name
                 replace_file(path, stream.read())
                 checksums[path.name] = hash_file(path)
+    AURORA["remove_older_wheels"](options.directory)
     record = {"sources": hash_sources(), "java": options.java, "files": checksums}
     replace_file(options.directory / RECORD, json.dumps(record, indent=2).encode())
 

@@ -57,6 +57,7 @@ def test_an_inventory_asks_its_cloud(user, cloud):
 
 def test_packages_are_made_in_the_present_directory_and_only_once(user):
     packages = user.project / "packages"
+    user.run("install", "-D", "/dev/null", packages / "aurora_tools-0.22.0+embedded13-py3-none-any.whl")  # it must go
     assert "changed=1" in user.run("ansible-playbook", "-i", "localhost,", "aurora.cluster.packages")
     assert {path.name.partition("_")[0] for path in packages.glob("*.deb")} == {
         "aurora-executor",
