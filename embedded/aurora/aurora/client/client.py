@@ -19,10 +19,13 @@ LONGEST_PAUSE = 5  # seconds between two attempts
 # What does no harm when it is done twice. startJobUpdate carries an id by which it knows itself again.
 REPEATABLE = ("get", "list", "maintenanceStatus", "populate", "queryRecovery", "restartShards", "startJobUpdate")
 LOCKED = "The job is locked by an active update: run 'aurora update abort', or wait for the update to finish"
-# The upstream scheduler gives members none of these calls.
+# Without the guard, the upstream scheduler gives members none of these calls.
 CREATING = re.compile(r"rpc=(createJob|scheduleCronJob|replaceCronTemplate)\b")
 NO_MEMBER = "Ask the operator to add your login to the job's role"
-NO_CREATING = "Members deploy services with 'aurora update start'. Ask the operator to create other jobs"
+NO_CREATING = (
+    f"{NO_MEMBER}. If the role has your login, the scheduler runs without the guard: "
+    "deploy services with 'aurora update start', and ask the operator to create other jobs"
+)
 ROUNDING = (
     "The quota is missed by less than 0.01 cores. The scheduler does not round, so 3 times 0.1 cores exceed 0.3. "
     "Ask the operator for 0.01 cores more, or lower the job's cpu"
