@@ -4,7 +4,7 @@ release_summary: >-
   them, and the steps from 1.0.
 security_fixes:
   - aurora_scheduler - a guard module makes the upstream scheduler refuse a job whose tasks name another key, and ignore a pruning that matches nothing.
-    In a secured cluster, the guard closes the pages that stop the scheduler. ``audit`` says whether the guard is loaded.
+    The guard drops a late cron run that would crash the scheduler. In a secured cluster, it closes the pages that stop the scheduler.
   - jobs - a job file could read any file of the operator. It now gets only the files below ``jobs_from``, the files that the same git repository
     tracks, and those in ``jobs_may_read``. With ``jobs_only``, a quota rises only if ``jobs_raise_quotas`` is set. The plans warn of a job with the
     role ``root``, and of a job role whose user may use sudo.
@@ -23,6 +23,7 @@ minor_changes:
   - "``aurora job revert KEY`` shows the difference to the former good version, and rolls to it. It needs no job file."
   - A failed update or restart prints the instance, the reason and the end of its standard error, also in the module ``aurora_job``.
   - Members of teams can use ``aurora job create`` and ``aurora cron schedule`` with an upstream scheduler that has loaded the guard.
+    ``audit`` says whether the guard is loaded.
   - The embedded scheduler has cron jobs and quotas, and keeps the last ten updates of a job. Its page of a job begins with the job's health and last failure.
     ``import_jobs`` and ``replace_scheduler`` move cron jobs and quotas in both directions.
   - A Mesos master that stops or crashes leaves the leader election immediately. The other masters no longer wait for its ZooKeeper session to expire.

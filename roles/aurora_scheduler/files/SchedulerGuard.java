@@ -2,10 +2,16 @@
 // GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 package aurora.cluster;
 
+import com.google.inject.Inject;
+import com.google.inject.Injector;
 import com.google.inject.Provider;
 import com.google.inject.matcher.Matchers;
 import com.google.inject.servlet.ServletModule;
 import java.io.IOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.util.Collections;
 import java.util.Objects;
 import javax.servlet.http.HttpServlet;
@@ -24,15 +30,19 @@ import org.apache.aurora.gen.TaskQuery;
 import org.apache.aurora.gen.apiConstants;
 import org.apache.aurora.scheduler.base.Query;
 import org.apache.aurora.scheduler.http.LogConfig;
+import org.apache.aurora.scheduler.state.StateManager;
 import org.apache.aurora.scheduler.storage.Storage;
+import org.apache.aurora.scheduler.storage.entities.IJobKey;
+import org.apache.aurora.scheduler.storage.entities.ITaskConfig;
 import org.apache.aurora.scheduler.thrift.Responses;
 import org.apache.aurora.scheduler.thrift.aop.AopModule;
 
-/** Closes three holes of the upstream scheduler. guard_loader.py loads it. */
+/** Closes four holes of the upstream scheduler. guard_loader.py loads it. */
 public class SchedulerGuard extends ServletModule {
   @Override
   protected void configureServlets() {
     checkCalls();
+    requestInjection(new CronRuns());
     if ("closed".equals(System.getenv("AURORA_ADMIN_PAGES"))) {
       closeAdminPages();
     }
@@ -103,5 +113,48 @@ public class SchedulerGuard extends ServletModule {
         throw new IllegalStateException(other);
       }
     });
+  }
+
+  /**
+   * A cron run that has killed the run before starts later, without another look at its job. So it would start after the job
+   * was descheduled, and it would crash the scheduler if the job had new tasks by then.
+   */
+  static class CronRuns {
+    /** The cron code exists before this module does, so no interceptor reaches it. */
+    @Inject
+    void wrapStateManager(Injector injector) {
+      try {
+        Class<?> cron = Class.forName("org.apache.aurora.scheduler.cron.quartz.AuroraCronJob");
+        Field field = cron.getDeclaredField("stateManager");
+        field.setAccessible(true);
+        InvocationHandler handler = skipLateRuns(injector.getInstance(StateManager.class));
+        Class<?>[] types = {StateManager.class};
+        field.set(injector.getInstance(cron), Proxy.newProxyInstance(cron.getClassLoader(), types, handler));
+      } catch (ReflectiveOperationException error) {
+        System.err.println("The guard cannot check the cron runs of this scheduler: " + error);
+      }
+    }
+
+    private static InvocationHandler skipLateRuns(StateManager manager) {
+      return (proxy, method, arguments) -> {
+        if ("insertPendingTasks".equals(method.getName())) {
+          IJobKey job = ((ITaskConfig) arguments[1]).getJob();
+          if (!mayStart((Storage.StoreProvider) arguments[0], job)) {
+            System.err.println("The guard drops a late run of the cron job " + job);
+            return null;
+          }
+        }
+        try {
+          return method.invoke(manager, arguments);
+        } catch (InvocationTargetException wrapper) {
+          throw wrapper.getCause();
+        }
+      };
+    }
+
+    private static boolean mayStart(Storage.StoreProvider stores, IJobKey job) {
+      boolean active = stores.getTaskStore().fetchTasks(Query.jobScoped(job).active()).iterator().hasNext();
+      return !active && stores.getCronJobStore().fetchJob(job).isPresent();
+    }
   }
 }

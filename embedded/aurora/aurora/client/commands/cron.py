@@ -1,11 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`aurora cron`: jobs that the scheduler starts by the clock."""
 
-import time
-
 from ..client import words
 from ..exit_codes import BAD_PARAMETER, FAILED, Exit, tell
-from ..late_run import is_run_due
 from .command import Command
 
 
@@ -20,11 +17,6 @@ def schedule(command: Command) -> None:
 
 def deschedule(command: Command) -> None:
     response = command.api.accept(command.api.request("descheduleCronJob", job=command.job))
-    if is_run_due(command.tasks()):
-        tell("One more run is due, which the scheduler cannot cancel. Waiting until it has started")
-        while is_run_due(command.tasks()):
-            time.sleep(1)
-        tell(f"No further run will start. To end the present run: aurora job killall {command.name}")
     if "is not scheduled" not in words(response):  # the words of both schedulers, which accept has printed
         print("Cron descheduling succeeded.")
 

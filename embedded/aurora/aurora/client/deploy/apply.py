@@ -19,7 +19,6 @@ from ..commands.updates import CLIENT_ID, ENDS, PAUSED
 from ..commands.updates import GOING as UPDATING
 from ..exit_codes import NETWORK, TIMEOUT, Exit
 from ..job_files import same
-from ..late_run import is_run_due
 from . import health
 from .plan import by_job, finish, key_of, path_of, refusal, write
 
@@ -29,7 +28,6 @@ RAISE_QUOTA, GROW, LOWER_QUOTA = 0, 3, 5
 AWAY = (NETWORK, TIMEOUT)  # what a command ends with when nobody leads
 STEADY = 5  # seconds that new tasks must have run: some fail as soon as they have begun
 PAUSE = 1
-UNDEFINED = "not defined in any job file"
 Plain = dict[str, Any]
 
 
@@ -130,7 +128,7 @@ class Carrier:
     def end(self, name: str, step: Plain) -> None:
         if step["kind"] == "cron":
             self.api.call("descheduleCronJob", job=key_of(step["key"]))
-        self.api.call("killTasks", job=key_of(step["key"]), message=UNDEFINED)
+        self.api.call("killTasks", job=key_of(step["key"]), message="not defined in any job file")
         self.mark(name, GOING, "killing tasks")
 
     def update(self, name: str, step: Plain) -> None:
@@ -177,7 +175,11 @@ class Carrier:
             tasks = found[step["key"]]
             mine = by_job(tasks).get(step["key"], {})
             if step["state"] == "remove":
-                self.watch_removal(name, tasks, [task for task in mine.values() if task["status"] in ACTIVE])
+                left = [i for i, task in mine.items() if task["status"] in ACTIVE]
+                done = "descheduled" if step["kind"] == "cron" else "killed"
+                self.mark(
+                    name, GOING if left else DONE, f"{len(left)} tasks left" if left else done, 1 / (1 + len(left))
+                )
             else:
                 count = (step.get("request") or step["description"])["instanceCount"]
                 mine = {i: task for i, task in mine.items() if i < count}
@@ -189,17 +191,6 @@ class Carrier:
                 self.add_failure(name, failure)
             elif at["status"] == DONE and step["state"] != "remove":
                 at["known"] = [task["assignedTask"]["taskId"] for task in tasks if task["status"] in TERMINAL]
-
-    def watch_removal(self, name: str, tasks: list[Plain], left: list[Plain]) -> None:
-        step = self.steps[name]
-        if step["kind"] == "cron" and any(task["status"] != "KILLING" for task in left):  # a late run
-            self.api.call("killTasks", job=key_of(step["key"]), message=UNDEFINED)
-        if left:
-            self.mark(name, GOING, f"{len(left)} tasks left", 1 / (1 + len(left)))
-        elif step["kind"] == "cron" and is_run_due(tasks):
-            self.mark(name, GOING, "waiting for a run that is due, to kill it", 1)
-        else:
-            self.mark(name, DONE, "descheduled" if step["kind"] == "cron" else "killed", 1)
 
     def add_failure(self, name: str, failure: Plain) -> None:
         at = self.progress[name]
