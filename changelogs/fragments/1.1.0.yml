@@ -36,7 +36,7 @@ bugfixes:
   - "``aurora job restart`` and ``aurora_job`` watch each batch, stop at the first failure, and fail. Before, a restart could end all instances and succeed."
   - An empty selection no longer means everything. Before, ``aurora-admin prune_tasks`` without a match made the upstream scheduler delete all tasks.
   - Commands no longer report success without their result. That happened with ``--wait-until`` and a failed job, with a cron run that was dropped,
-    with a closed pipe, and with ``update start`` during another update. ``cron schedule`` refuses a date that does not exist.
+    with a closed pipe, and with ``update start`` during another update or after a failed one. ``cron schedule`` refuses a date that does not exist.
   - The clients accept what Apache's clients accept, such as killing a job without tasks, or ``job diff`` of a cron job.
   - cluster_balancer - no POST is lost on an idle connection, a slow request is not repeated, and a route's ``health`` is not fooled by a redirect to
     HTTPS or by busy workers. A name's own certificate wins over a wildcard.

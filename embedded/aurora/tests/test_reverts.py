@@ -116,6 +116,18 @@ def test_revert_after_failed_updates_returns_to_the_last_good_version(run, world
     assert versions(world) == {0: 1, 1: 1}
 
 
+def test_a_failed_update_fails_again_while_its_version_crashes(run, world, tmp_path):
+    ok(deploy(run, 2, 1))
+    fail_update(run, world, tmp_path, 3, 1)
+    code, out, err = run("update", "start", "--wait", KEY, "jobs.aurora")
+    assert (code, "unchanged" in out, "is FAILED, and instance 0" in err) == (20, True, True), err
+
+    world.fate = lambda _task: "TASK_RUNNING"
+    ok(run("job", "killall", KEY))
+    ok(run("job", "create", "--wait-until=RUNNING", KEY, "jobs.aurora"))
+    assert "unchanged" in ok(run("update", "start", "--wait", KEY, "jobs.aurora"))
+
+
 def test_revert_passes_over_a_failed_version_that_was_mended(run, world, tmp_path):
     ok(deploy(run, 2, 2))
     fail_update(run, world, tmp_path, 3)

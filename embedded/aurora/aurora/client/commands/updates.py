@@ -17,7 +17,7 @@ from ..exit_codes import BAD_PARAMETER, FAILED, UNKNOWN, Exit, tell
 from ..job_files import same
 from ..watch_time import note_short_update
 from . import failures
-from .command import Command, Task, created, has_been, last_event, moment, parse, spans
+from .command import Command, Task, created, has_been, id_of, last_event, moment, parse, spans
 from .jobs import json_of
 from .terminal import make_safe
 
@@ -156,6 +156,21 @@ def start(command: Command) -> None:
     key = begin(command, wanted, command.options.message, loaded)
     if key and command.options.wait:
         follow(command, key)
+    elif command.options.wait:
+        refuse_failed_version(command)
+
+
+def refuse_failed_version(command: Command) -> None:
+    """An update that was not rolled back leaves its version behind, so the same update then has nothing to change."""
+    from ..deploy.health import describe_job
+
+    updates = summaries(command, jobKey=command.job)
+    last = max(updates, key=lambda update: update["state"]["createdTimestampMs"], default=None)
+    if not last or (status := last["state"]["status"]) not in ("FAILED", "ERROR", "ABORTED"):
+        return
+    if trouble := describe_job(command.active(), {id_of(task): task for task in command.tasks()}, time.time()):
+        remedy = f"Correct the job file, or run `aurora job revert {command.name}`"
+        raise Exit(ENDS[status], f"The last update, {last['key']['id']}, is {status}, and {trouble}. {remedy}")
 
 
 def begin(command: Command, wanted: dict[str, Any], message: str | None, loaded: Any = None) -> dict[str, Any] | None:
