@@ -380,6 +380,9 @@ def main() -> None:
             result["changed"] = bool(result["update_id"])
         elif restart:
             job.restart(len(active))
+        elif state == "updated" and module.params["wait"] and any(task["status"] == "FAILED" for task in ended):
+            # This changes nothing, but fails while the version of a failed update keeps crashing.
+            job.with_file("update", "start", "--wait")
         if module.params["wait"] and not check_mode:
             job.wait()
     active, ended = job.tasks()
