@@ -7,13 +7,14 @@ from __future__ import annotations
 import base64
 import ipaddress
 import re
+from collections import Counter
 from collections.abc import Callable
 
 CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----([A-Za-z0-9+/=\s]+)-----END CERTIFICATE-----")
 # In DER, this precedes an IPv4 address among the subject alternative names. Machines may lack a library that reads certificates.
 ALTERNATIVE_ADDRESS = b"\x87\x04"
 # A daemon that listens on all addresses, or on the loopback, has no old address.
-OLD_ADDRESS = r"(?P<old>(?!0\.0\.0\.0|127\.0\.0\.1\b)\d+\.\d+\.\d+\.\d+)"
+OLD_ADDRESS = r"(?<![\d.])(?!0\.0\.0\.0|127\.0\.0\.1\b)\d+\.\d+\.\d+\.\d+"
 
 
 def _split_at(text: str, address: str) -> list[str]:
@@ -32,8 +33,14 @@ def names_address(text: str, address: str) -> bool:
 
 
 def differs_only_in_address(deployed: str, wanted: str, address: str) -> bool:
-    first, *others = map(re.escape, _split_at(wanted, address))
-    return bool(re.fullmatch(first + OLD_ADDRESS + "(?P=old)".join(others), deployed))
+    """In a list of all machines' addresses, the new address may have another place, and the old address may stay beside it."""
+    before, after = Counter(deployed.splitlines()), Counter(wanted.splitlines())
+    gone, added = before - after, after - before
+    for old in set(re.findall(OLD_ADDRESS, "\n".join(gone))):
+        moved = {line: address.join(_split_at(line, old)) for line in before if len(_split_at(line, old)) > 1}
+        if all(moved.get(line) in added for line in gone) and set(added) <= set(moved.values()):
+            return True
+    return False
 
 
 def select_files(files: dict[str, dict], read: Callable[[str], str], warn: Callable[[str], None]) -> dict[str, dict]:

@@ -41,6 +41,21 @@ def test_settings_are_written_if_only_the_address_differs(deployed, written, war
     assert select(SETTINGS.format(*deployed), SETTINGS.format(NEW, NEW, 2)) == (written, warned)
 
 
+@pytest.mark.parametrize(
+    ("clients", "written"),
+    [
+        ([NEW, "192.0.2.5"], True),
+        ([NEW, "192.0.2.5", OLD], True),
+        ([NEW], False),
+        ([NEW, "192.0.2.5", "192.0.2.6"], False),
+    ],
+)
+def test_a_list_of_all_machines_may_change_with_the_address(clients, written):
+    deployed = f"bind {OLD}:6379\nsrc 192.0.2.5\nsrc {OLD}\n"
+    wanted = f"bind {NEW}:6379\n" + "".join(f"src {client}\n" for client in clients)
+    assert select(deployed, wanted) == (written, not written)
+
+
 def test_a_certificate_is_written_only_if_the_deployed_one_lacks_the_address(certificates):
     assert select(certificates["old"], certificates["new"]) == (True, False)
     assert select(certificates["new"], certificates["renewed"]) == (False, False)
