@@ -30,6 +30,12 @@
     __output: "{{ __agent.json.frameworks | map(attribute='executors') | flatten | selectattr('id', 'equalto', 'thermos-' ~ __task.id)
       | map(attribute='directory') | first }}/sandbox/.logs/hello/0/stdout"
   tasks:
+    - name: Check the controller's secrets
+      ansible.builtin.include_role:
+        name: aurora.cluster._common
+        tasks_from: check_secrets
+      tags: [always]
+
     - name: Run Hello World and read its output
       block:
         - name: Launch the job and wait until it is running
