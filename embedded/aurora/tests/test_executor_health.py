@@ -10,7 +10,7 @@ from aurora.executor import health
 from aurora.executor.job import HealthChecks, HttpCheck
 
 GOOD, BAD = None, "it is ill"
-LATE = "GET / did not respond within 1 s (timeout_secs)"
+LATE = health.Late("GET / did not respond within 1 s (timeout_secs)")
 SLOW = "Failed health check! it is ill. Read the program's log. If it only starts slowly, raise initial_interval_secs (now %d)."
 ILL = "Failed health check! it is ill. Read the program's log. If it recovers by itself, raise max_consecutive_failures (now %d)."
 
@@ -51,6 +51,8 @@ def test_row_of_checks(said, results, expected):
         ([GOOD, BAD, LATE], True),
         ([GOOD, LATE, LATE], False),  # it may only be busy
         ([GOOD, LATE, LATE, LATE], True),
+        ([GOOD, health.extend_reason(LATE, "(command 'sleep 9')")], False),
+        ([GOOD, "The health check exited with code 1: (timeout_secs)"], True),  # the program's words decide nothing
         ([GOOD, LATE, LATE, GOOD, LATE], False),
     ],
 )
@@ -119,3 +121,4 @@ def test_slow_answer_names_its_setting():
     with socket.create_server(("127.0.0.1", 0)) as deaf:
         said = health.ask_http(deaf.getsockname()[1], HttpCheck(), 0.1)
     assert said.endswith("/health did not respond within 0.1 s (timeout_secs)")
+    assert isinstance(said, health.Late)
