@@ -217,6 +217,15 @@ def test_task_that_cannot_be_written_is_failed_and_others_go_on(zk, lead, aurora
     assert stored(zk) == scheduler.store.tasks
 
 
+def test_write_that_arrives_after_the_election_was_left_is_refused(zk, aurora):
+    node = zk.create(f"{ROOT}/lock", ephemeral=True, makepath=True)
+    store = aurora.store.Store(zk, ROOT, node)
+    store.commit([(store.path("tasks", "early"), b"{}", True)])
+    zk.delete(node)
+    store.commit([(store.path("tasks", "late"), b"{}", True)])
+    assert list(stored(zk)) == ["early"]
+
+
 def test_task_that_somebody_deleted_is_written_again(zk, lead):
     scheduler = lead()
     scheduler.create(SERVICE, 2)

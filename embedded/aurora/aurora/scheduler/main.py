@@ -75,16 +75,17 @@ class Program:
         self.zk.add_listener(self.watch_session)
         check_log(options.native_log_file_path, self.zk.exists(f"{options.native_log_zk_group_path}/framework"))
         self.state = "STORAGE_PREPARED"
-        self.zk.Election(options.serverset_path).run(self.lead)
+        election = self.zk.Election(options.serverset_path)
+        election.run(self.lead, election.lock)
 
-    def lead(self):
+    def lead(self, lock):
         options, elected = self.flags, time.monotonic()
         self.state = "LEADER_AWAITING_REGISTRATION"
         leads = json.dumps({"host": self.host}).encode()  # which keeps recovery-tool from it
         group = options.native_log_zk_group_path
         self.zk.create(f"{group}/leader_", leads, ephemeral=True, sequence=True, makepath=True)
         store.claim(self.zk, options.serverset_path, self.zk.default_acl)
-        saved = store.Store(self.zk, group)
+        saved = store.Store(self.zk, group, f"{lock.path}/{lock.node}")
         log.info("elected leader; loaded %d tasks", len(saved.tasks))
         scheduler = Scheduler(options, saved, self.leave, self.host, f"{self.url}/scheduler", self.credentials)
         threading.Thread(target=scheduler.run_driver, args=[self.master_finder()], daemon=True).start()
