@@ -1,14 +1,15 @@
 ---
 release_summary: >-
-  Real applications lose no request in an update, and the commands are safe with both schedulers. Some defaults have changed. ``docs/porting.md`` names
-  them, and the steps from 1.0.
+  An update waits until the new instances answer and the old ones have finished their requests. The clients work alike with both schedulers.
+  Some defaults have changed. ``docs/porting.md`` names them, and the steps from 1.0.
 security_fixes:
-  - aurora_scheduler - a guard module makes the upstream scheduler refuse a job whose tasks name another key, and ignore a pruning that matches nothing.
-    The guard drops a late cron run that would crash the scheduler. In a secured cluster, it closes the pages that stop the scheduler.
+  - aurora_scheduler - the role adds a guard module to the upstream scheduler. The guard refuses a job that contains another job's tasks. It deletes nothing
+    if ``prune_tasks`` matches no task. It drops a late cron run that would crash the scheduler. In a secured cluster, it closes the pages that stop
+    the scheduler.
   - jobs - a job file could read any file of the operator. It now gets only the files below ``jobs_from``, the files that the same git repository
     tracks, and those in ``jobs_may_read``. With ``jobs_only``, a quota rises only if ``jobs_raise_quotas`` is set. The plans warn of a job with the
     role ``root``, and of a job role whose user may use sudo.
-  - Members' settings, backups, the plan file of ``jobs`` and the archive of ``collect`` stay out of git. Check whether you have committed
+  - The settings for members of teams, backups, the plan file of ``jobs`` and the archive of ``collect`` stay out of git. Check whether you have committed
     ``client-settings`` or ``backups``, and change those passwords.
   - A controller with other secrets, or with none, is refused before the first change, also with ``--limit``, ``--tags`` or a single role.
     ``monitoring`` and ``devtools`` used to install that controller's secrets.
@@ -26,9 +27,9 @@ minor_changes:
     ``audit`` says whether the guard is loaded.
   - The embedded scheduler has cron jobs and quotas, and keeps the last ten updates of a job. Its page of a job begins with the job's health and last failure.
     ``import_jobs`` and ``replace_scheduler`` move cron jobs and quotas in both directions.
-  - A Mesos master that stops or crashes leaves the leader election immediately. The other masters no longer wait for its ZooKeeper session to expire.
+  - A Mesos master or an Aurora scheduler that stops or crashes leaves the leader election immediately. Nobody waits for its ZooKeeper session to expire.
   - The clients start faster. Logs and the observer's pages stay fast on an agent with thousands of ended tasks.
-  - On CloudStack, public ports open in isolated networks and VPC tiers too, and so do team ports with ``static_nat``.
+  - On CloudStack, ``provision`` opens the public ports in isolated networks and VPC tiers too. With ``static_nat``, it also opens the ports for teams.
   - plan, status - show when ``site`` would change or start the firewall. ``status`` also shows a nightly backup that has failed or is overdue.
   - A key in ``<role>_options`` stays valid when a later release adds a variable for it, unless the inventory sets both.
   - A fresh clone works without ``make``, and Python 3.14 is supported. ``make test`` needs no root; ``make test-all`` runs all that it ran before.
@@ -38,8 +39,8 @@ bugfixes:
   - Commands no longer report success without their result. That happened with ``--wait-until`` and a failed job, with a cron run that was dropped,
     with a closed pipe, and with ``update start`` during another update or after a failed one. ``cron schedule`` refuses a date that does not exist.
   - The clients accept what Apache's clients accept, such as killing a job without tasks, or ``job diff`` of a cron job.
-  - cluster_balancer - no POST is lost on an idle connection, a slow request is not repeated, and a route's ``health`` is not fooled by a redirect to
-    HTTPS or by busy workers. A name's own certificate wins over a wildcard.
+  - cluster_balancer - without ``keepalive``, no POST is lost on an idle connection. A slow request is not repeated. A route's ``health`` is not fooled
+    by a redirect to HTTPS or by busy workers. A name's own certificate wins over a wildcard.
   - The balancer's watcher and the executor connect to ZooKeeper again after a failure of DNS. A watcher that cannot read ZooKeeper fires an alert.
   - executor - the grace period of a health check lasts its whole time, an error status is unhealthy, and a failed check explains itself.
     Writing to ``/dev/stdout`` or ``/dev/stderr`` no longer erases a process's log.
@@ -51,5 +52,5 @@ bugfixes:
   - A package that a component newly needs is installed before the component restarts. A failed installation no longer makes ``reset`` remove a package
     that you installed later. A repository in ``<role>_package_source`` that does not answer fails the run.
   - A certificate that is not valid now no longer replaces a deployed one. After a machine's address has changed, ``restart`` issues a certificate for it.
-  - Both cloud roles refuse a variable that would have no effect. On CloudStack, an offering's name means the offering of the machine's zone.
+  - Both cloud roles refuse a variable that would have no effect. On CloudStack, an offering's name is looked up in the machine's zone.
   - A task's metrics above 10 MB, and a scheduler's backup above 1024 MB, are refused before they fill the memory.
