@@ -11,6 +11,7 @@ import json
 import ssl
 import threading
 import time
+import urllib.request
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
@@ -56,10 +57,13 @@ class Daemons:
             return None
         return content if answer.status == 200 else None
 
-    def ask_term(self, connection: http.client.HTTPConnection) -> str | None:
-        """Return the name of a leader's term. A master gets a new id at each start, and exits when it loses the lead."""
+    def ask_term(self, connection: http.client.HTTPConnection, refusals: int) -> str | None:
+        """Return the name of a leader's term. A master gets a new id at each start, and exits when it loses the lead.
+
+        A scheduler has no such id. Its term is named by how often it has not answered as the leader.
+        """
         if self.kind == "scheduler":
-            return None if self.ask(connection, "/leaderhealth") is None else connection.host
+            return None if self.ask(connection, "/leaderhealth") is None else f"{connection.host} {refusals}"
         answer = self.ask(connection, "/api/v1", '{"type": "GET_MASTER"}')
         return json.loads(answer)["get_master"]["master_info"]["id"] if answer else None
 
@@ -105,13 +109,16 @@ class Watch:
             thread.join()
 
     def follow(self, name: str) -> None:
+        refusals = 0
         with contextlib.closing(self.daemons.connect(name)) as connection:
             while not self.done.wait(PAUSE):
                 asked = time.monotonic()
-                if term := self.daemons.ask_term(connection):
+                if term := self.daemons.ask_term(connection, refusals):
                     answered = time.monotonic()
                     self.terms[term] = self.terms.get(term, Term(name, answered, asked))._replace(last=asked)
                     self.answers.append((asked, answered, term))
+                else:
+                    refusals += 1
 
     def find_leader(self) -> str:
         """Return the term of a leader that answers from now on."""
@@ -128,3 +135,31 @@ class Watch:
         """Return the seconds between each leader's last answer and the next leader's first answer."""
         pairs = itertools.pairwise(sorted((answered, term) for _asked, answered, term in self.answers))
         return [after - before for (before, old), (after, new) in pairs if old != new]
+
+
+def kill_leading_schedulers(scenario: Any, times: int) -> list[float]:
+    """Kill the leading scheduler several times. Its unit must take it out of the election each time. Return the seconds without a leader."""
+    schedulers, gaps = Daemons(scenario, "scheduler"), []
+    withdraw = "/usr/local/lib/cluster-scheduler/withdraw_scheduler.py ended /run/cluster-scheduler/settings.json"
+    for _time in range(times):
+        with Watch(schedulers) as watch:
+            term = watch.find_leader()
+            machine, began = scenario.machine(watch.terms[term].machine), time.time()
+            assert machine.check_output(f"/usr/bin/python3 -BES {withdraw}") == "", "a living leader lost its znodes"
+            machine.check_output("systemctl kill --kill-who=main --signal=KILL aurora-scheduler")
+            wait_for("another leader", lambda watch=watch, term=term: watch.find_leader() != term)
+        journal = machine.check_output(f"journalctl --unit=aurora-scheduler --identifier=python3 --since=@{int(began)}")
+        assert "has left the leader election" in journal
+        gaps += watch.list_gaps()
+        health = f"http://{schedulers.addresses[watch.terms[term].machine]}:{PORTS['scheduler']}/health"
+        wait_for("the killed scheduler", lambda health=health: answers(health))
+    return gaps
+
+
+def answers(url: str) -> bool:
+    with (
+        contextlib.suppress(OSError),
+        urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url, timeout=30),
+    ):
+        return True
+    return False

@@ -31,6 +31,7 @@ from conftest import (
     wait_for_all_schedulers,
 )
 from kept_state import CREATED, create_cron_and_quota, list_updates, read_cron_and_quota, spoil_cron_and_quota
+from leaders import kill_leading_schedulers
 from scenario import ROOT
 from team_week import Week, join_team
 
@@ -70,11 +71,10 @@ def test_an_update_goes_on_when_the_leader_is_killed():
 
 def test_another_scheduler_takes_over_from_one_that_is_killed(clients):
     wait_for_all_schedulers()
-    leading, updates = leader(), list_updates(clients, JOB)
+    updates = list_updates(clients, JOB)
     assert updates
     with Operation("kill -9 of the leader") as operation:
-        CLUSTER.machine(leading).check_output("systemctl kill --kill-who=main --signal=KILL aurora-scheduler")
-        leader()
+        kill_leading_schedulers(CLUSTER, 1)
     assert operation.after.keys() == operation.before.keys()
     assert (read_cron_and_quota(clients), list_updates(clients, JOB)) == (CREATED, updates)
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Masters that end leave the election. In the whole scenario this follows test_way_to_tls.py, so the cluster has TLS and ZooKeeper has ACLs."""
+"""Masters and schedulers that end leave the election. In the whole scenario this follows test_way_to_tls.py, so the cluster has TLS and ZooKeeper has ACLs."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import time
 
 import pytest
 from conftest import NAMES, THREE, task
-from leaders import Daemons, Watch, wait_for
+from leaders import Daemons, Watch, kill_leading_schedulers, wait_for
 
 pytestmark = pytest.mark.operation
 
@@ -74,6 +74,12 @@ def test_fifty_stops_and_kills_make_no_second_leader_and_lose_no_task():
     assert task()["assignedTask"]["taskId"] == running
     # A master may end before it has a znode, and on a busy computer ZooKeeper may answer too late.
     assert deleted > TIMES // 2
+
+
+def test_a_killed_scheduler_leaves_the_election():
+    running = task()["assignedTask"]["taskId"]
+    print("Seconds without a scheduler:", kill_leading_schedulers(THREE, 4))
+    assert task()["assignedTask"]["taskId"] == running
 
 
 def test_a_master_stops_without_zookeeper():

@@ -21,7 +21,7 @@ SESSION = "ZooKeeper session timeout, 10 to 15 s"
 DRILLS = {
     "zookeeper-leader": ("The ZooKeeper leader is killed", RESTART, "zookeeper"),
     "master-leader": ("The leading Mesos master is killed", RESTART, "mesos_master"),
-    "scheduler-leader": ("The leading Aurora scheduler is killed", SESSION, "aurora_scheduler"),
+    "scheduler-leader": ("The leading Aurora scheduler is killed", RESTART, "aurora_scheduler"),
     "scheduler": ("A standby Aurora scheduler is killed", RESTART, "aurora_scheduler"),
     "agent": ("An agent is killed", RESTART, "mesos_slave"),
     "cut-off": ("A machine is partitioned from its peers", SESSION, "mesos_master"),

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The program that takes an ended master out of the election, with a real ZooKeeper. molecule/ha tests it with real masters and systemd."""
+"""The programs that take an ended master or scheduler out of the election, with a real ZooKeeper. molecule/ha tests them with real daemons and systemd."""
 
 from __future__ import annotations
 
@@ -29,6 +29,18 @@ def server(tmp_path_factory):
         server.close()
 
 
+def run_program(program, event, record, *words, environment=None):
+    # Only these files may be visible, as on a machine.
+    (beside := record.parent / event).mkdir(exist_ok=True)
+    for source in (program, "roles/_common/files/election.py", "plugins/module_utils/_look/znodes.py"):
+        (beside / Path(source).name).write_bytes((ROOT / source).read_bytes())
+    command = ["/usr/bin/python3", "-BES", beside / Path(program).name, event, record, *words]
+    done = subprocess.run(command, env=environment or {}, capture_output=True, text=True, check=True, timeout=120)
+    assert "p@ss" not in done.stdout
+    assert not done.stderr
+    return done.stdout
+
+
 class Election:
     def __init__(self, server, directory):
         self.zk: KazooClient = server.zk
@@ -47,15 +59,7 @@ class Election:
 
     def run(self, event="ended", **flags):
         environment = {name: str(value) for name, value in (self.flags | flags).items()}
-        # Only znodes.py of that directory may be visible, as on a machine.
-        (beside := self.record.parent / event).mkdir(exist_ok=True)
-        for source in ("roles/mesos_master/files/withdraw.py", "plugins/module_utils/_look/znodes.py"):
-            (beside / Path(source).name).write_bytes((ROOT / source).read_bytes())
-        command = ["/usr/bin/python3", "-BES", beside / "withdraw.py", event, self.record]
-        done = subprocess.run(command, env=environment, capture_output=True, text=True, check=True, timeout=120)
-        assert "p@ss" not in done.stdout
-        assert not done.stderr
-        return done.stdout
+        return run_program("roles/mesos_master/files/withdraw.py", event, self.record, environment=environment)
 
 
 @pytest.fixture
@@ -133,3 +137,79 @@ def test_it_gives_up_on_a_silent_zookeeper(election):
 def test_nothing_is_said_without_an_election(election):
     assert election.run(MESOS_ZK=f"zk://{election.servers}/nothing") == ""
     assert election.run(MESOS_ZK="") == ""
+
+
+class Schedulers:
+    """The znodes of a leading scheduler, and those of a standby on the same machine, which has a session of its own."""
+
+    def __init__(self, server, standby, directory):
+        self.zk, self.standby, self.directory = server.zk, standby, directory
+        self.root, self.port = f"/{uuid.uuid4().hex}", free_port()
+        self.path = f"{self.root}/aurora/scheduler"
+        self.flags = {"zk_endpoints": f"127.0.0.1:{server.zk_port}", "serverset_path": self.path}
+        self.flags |= {"hostname": "localhost", "ip": "127.0.0.1", "http_port": self.port}
+        self.zk.ensure_path(self.path)
+
+    def join(self, **endpoint):
+        endpoint = {"host": "localhost", "port": self.port} | endpoint
+        for client, name in ((self.zk, "leader"), (self.standby, "standby")):
+            client.create(f"{self.path}/{name}-lock-", endpoint["host"].encode(), ephemeral=True, sequence=True)
+        member = json.dumps({"serviceEndpoint": endpoint}).encode()
+        self.zk.create(f"{self.path}/member_", member, ephemeral=True, sequence=True)
+
+    def crash(self, *words, **flags):
+        """Return what the program says, and the kinds of znodes that are left."""
+        program, record = "roles/aurora_scheduler/files/withdraw_scheduler.py", self.directory / "settings.json"
+        run_program(
+            program, "started", record, *(f"-{name}={value}" for name, value in (self.flags | flags).items()), *words
+        )
+        said = run_program(program, "ended", record)
+        return said, sorted(name.rstrip("0123456789") for name in self.zk.get_children(self.path))
+
+
+ALL = ["leader-lock-", "member_", "standby-lock-"]
+
+
+@pytest.fixture
+def schedulers(server, tmp_path):
+    standby = KazooClient(f"127.0.0.1:{server.zk_port}", timeout=300)
+    standby.start(200)
+    yield Schedulers(server, standby, tmp_path)
+    standby.stop()
+    standby.close()
+
+
+def test_only_the_znodes_of_the_crashed_scheduler_go(schedulers):
+    schedulers.join()
+    schedulers.zk.create(f"{schedulers.path}/notes")
+    said, left = schedulers.crash()
+    assert ("has left the leader election" in said, left) == (True, ["notes", "standby-lock-"])
+
+
+@pytest.mark.parametrize(
+    ("endpoint", "flags"),
+    [
+        ({"host": "127.0.0.2"}, {}),
+        ({"port": 1}, {}),
+        ({"host": ELSEWHERE}, {"hostname": ELSEWHERE}),  # such as the name of a proxy for all schedulers
+    ],
+)
+def test_another_leading_scheduler_keeps_its_znodes(schedulers, endpoint, flags):
+    schedulers.join(**endpoint)
+    assert schedulers.crash(**flags) == ("", ALL)
+
+
+def test_a_scheduler_that_listens_keeps_its_znodes(schedulers):
+    schedulers.join()
+    with socket.create_server(("127.0.0.1", schedulers.port)):
+        assert schedulers.crash() == ("", ALL)
+
+
+def test_the_scheduler_logs_in_with_a_file_of_flags_below_its_chroot(schedulers, tmp_path):
+    schedulers.join()
+    schedulers.zk.set_acls(schedulers.path, [make_digest_acl(*LOGIN.split(":", 1), all=True)])
+    flags = {"zk_chroot_path": schedulers.root, "serverset_path": "/aurora/scheduler"}
+    said, left = schedulers.crash(**flags)
+    assert ("not authorized" in said, left) == (True, ALL)
+    (secret := tmp_path / "flags").write_text(f"-zk_digest_credentials={LOGIN}\n")
+    assert schedulers.crash(f"@{secret}", **flags)[1] == ["standby-lock-"]
