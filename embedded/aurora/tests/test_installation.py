@@ -9,12 +9,31 @@ import pytest
 from conftest import DOWNLOADS, SOURCE
 
 pytestmark = pytest.mark.system
+GROUP = 33  # as after dpkg-statoverride
+# dpkg runs a package's trigger only when its dependencies are there.
+CONTROL = """Package: python3-minimal
+Version: 9
+Architecture: all
+Provides: python3 (= 9), python3-kazoo
+Maintainer: none
+Description: a newer Python
+"""
 # Runs before the program in each Python that starts.
 SPY = """
 import sys
 print("start", file=sys.stderr)
 sys.addaudithook(lambda event, details: event == "compile" and ".pex/" in str(details[1]) and print("compile", file=sys.stderr))
 """
+
+
+def build_python(directory):
+    """Return a package that has the path of Debian's Python."""
+    tree = directory / "python"
+    for name, text in (("DEBIAN/control", CONTROL), ("usr/bin/python3", "")):
+        (tree / name).parent.mkdir(parents=True, mode=0o755)
+        (tree / name).write_text(text)
+    subprocess.run(["dpkg-deb", "--build", tree], check=True)
+    return directory / "python.deb"
 
 
 def test_installed_client_starts_once_from_byte_code(tmp_path):
@@ -34,7 +53,12 @@ def test_installed_client_starts_once_from_byte_code(tmp_path):
     subprocess.run([*dpkg, "--unpack", *tmp_path.glob("aurora-tools_*.deb")], env=environment, check=True)
     assert not any(name.endswith(".pyc") for name in zipfile.ZipFile(program).namelist())
     assert "compile" in spy()
+    sources = program.read_bytes()
+    os.chown(program, 0, GROUP)
     subprocess.run([*dpkg, "--configure", "aurora-tools"], env=environment, check=True)
+    assert (spy(), program.stat().st_gid) == (["start"], GROUP)
+    program.write_bytes(sources)
+    subprocess.run([*dpkg, "--install", build_python(tmp_path)], env=environment, check=True)
     assert spy() == ["start"]
     (root / "usr/share/doc/aurora-tools/copyright").write_text("changed")
     verified = subprocess.run([*dpkg, "--verify"], env=environment, capture_output=True, text=True, check=False).stdout

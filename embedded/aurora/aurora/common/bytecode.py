@@ -41,6 +41,8 @@ def add_bytecode(program: Path) -> None:
                     archive.writestr(zipfile.ZipInfo(name, (2020, 1, 1, 0, 0, 0)), data, zipfile.ZIP_DEFLATED)
             out.flush()
             os.fsync(out.fileno())
+        rights = program.stat()  # which dpkg-statoverride may have changed
+        os.chown(new, rights.st_uid, rights.st_gid)
         shutil.copymode(program, new)
         new.replace(program)
     finally:
