@@ -11,7 +11,6 @@ import json
 import ssl
 import threading
 import time
-import urllib.request
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
@@ -135,31 +134,3 @@ class Watch:
         """Return the seconds between each leader's last answer and the next leader's first answer."""
         pairs = itertools.pairwise(sorted((answered, term) for _asked, answered, term in self.answers))
         return [after - before for (before, old), (after, new) in pairs if old != new]
-
-
-def kill_leading_schedulers(scenario: Any, times: int) -> list[float]:
-    """Kill the leading scheduler several times. Its unit must take it out of the election each time. Return the seconds without a leader."""
-    schedulers, gaps = Daemons(scenario, "scheduler"), []
-    withdraw = "/usr/local/lib/cluster-scheduler/withdraw_scheduler.py ended /run/cluster-scheduler/settings.json"
-    for _time in range(times):
-        with Watch(schedulers) as watch:
-            term = watch.find_leader()
-            machine, began = scenario.machine(watch.terms[term].machine), time.time()
-            assert machine.check_output(f"/usr/bin/python3 -BES {withdraw}") == "", "a living leader lost its znodes"
-            machine.check_output("systemctl kill --kill-who=main --signal=KILL aurora-scheduler")
-            wait_for("another leader", lambda watch=watch, term=term: watch.find_leader() != term)
-        journal = machine.check_output(f"journalctl --unit=aurora-scheduler --identifier=python3 --since=@{int(began)}")
-        assert "has left the leader election" in journal
-        gaps += watch.list_gaps()
-        health = f"http://{schedulers.addresses[watch.terms[term].machine]}:{PORTS['scheduler']}/health"
-        wait_for("the killed scheduler", lambda health=health: answers(health))
-    return gaps
-
-
-def answers(url: str) -> bool:
-    with (
-        contextlib.suppress(OSError),
-        urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url, timeout=30),
-    ):
-        return True
-    return False

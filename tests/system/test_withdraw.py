@@ -140,7 +140,7 @@ def test_nothing_is_said_without_an_election(election):
 
 
 class Schedulers:
-    """The znodes of a leading scheduler, and those of a standby on the same machine, which has a session of its own."""
+    """The znodes of a leading scheduler, and that of a standby, which has a session of its own."""
 
     def __init__(self, server, standby, directory):
         self.zk, self.standby, self.directory = server.zk, standby, directory
@@ -150,10 +150,10 @@ class Schedulers:
         self.flags |= {"hostname": "localhost", "ip": "127.0.0.1", "http_port": self.port}
         self.zk.ensure_path(self.path)
 
-    def join(self, **endpoint):
+    def join(self, standby="elsewhere", **endpoint):
         endpoint = {"host": "localhost", "port": self.port} | endpoint
-        for client, name in ((self.zk, "leader"), (self.standby, "standby")):
-            client.create(f"{self.path}/{name}-lock-", endpoint["host"].encode(), ephemeral=True, sequence=True)
+        for client, name, host in ((self.zk, "leader", endpoint["host"]), (self.standby, "standby", standby)):
+            client.create(f"{self.path}/{name}-lock-", host.encode(), ephemeral=True, sequence=True)
         member = json.dumps({"serviceEndpoint": endpoint}).encode()
         self.zk.create(f"{self.path}/member_", member, ephemeral=True, sequence=True)
 
@@ -197,6 +197,12 @@ def test_only_the_znodes_of_the_crashed_scheduler_go(schedulers):
 def test_another_leading_scheduler_keeps_its_znodes(schedulers, endpoint, flags):
     schedulers.join(**endpoint)
     assert schedulers.crash(**flags) == ("", ALL)
+
+
+@pytest.mark.parametrize("leader", [{"host": "elsewhere"}, {"port": 1}])
+def test_a_crashed_standby_leaves_the_queue(schedulers, leader):
+    schedulers.join(standby="localhost", **leader)
+    assert schedulers.crash()[1] == ["leader-lock-", "member_"]
 
 
 def test_a_scheduler_that_listens_keeps_its_znodes(schedulers):

@@ -31,7 +31,7 @@ from conftest import (
     wait_for_all_schedulers,
 )
 from kept_state import CREATED, create_cron_and_quota, list_updates, read_cron_and_quota, spoil_cron_and_quota
-from leaders import kill_leading_schedulers
+from killed_schedulers import kill_standby_and_leader
 from scenario import ROOT
 from team_week import Week, join_team
 
@@ -73,8 +73,8 @@ def test_another_scheduler_takes_over_from_one_that_is_killed(clients):
     wait_for_all_schedulers()
     updates = list_updates(clients, JOB)
     assert updates
-    with Operation("kill -9 of the leader") as operation:
-        kill_leading_schedulers(CLUSTER, 1)
+    with Operation("kill -9 of a standby and the leader") as operation:
+        kill_standby_and_leader(CLUSTER)
     assert operation.after.keys() == operation.before.keys()
     assert (read_cron_and_quota(clients), list_updates(clients, JOB)) == (CREATED, updates)
 

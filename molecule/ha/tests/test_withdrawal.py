@@ -8,7 +8,8 @@ import time
 
 import pytest
 from conftest import NAMES, THREE, task
-from leaders import Daemons, Watch, kill_leading_schedulers, wait_for
+from killed_schedulers import kill_standby_and_leader
+from leaders import Daemons, Watch, wait_for
 
 pytestmark = pytest.mark.operation
 
@@ -78,7 +79,7 @@ def test_fifty_stops_and_kills_make_no_second_leader_and_lose_no_task():
 
 def test_a_killed_scheduler_leaves_the_election():
     running = task()["assignedTask"]["taskId"]
-    print("Seconds without a scheduler:", kill_leading_schedulers(THREE, 4))
+    print("Seconds without a scheduler:", [kill_standby_and_leader(THREE) for _time in range(3)])
     assert task()["assignedTask"]["taskId"] == running
 
 

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Take a leading Aurora scheduler that has crashed out of the leader election: withdraw_scheduler.py started RECORD FLAG... | ended RECORD.
+"""Take an Aurora scheduler that has crashed out of the leader election: withdraw_scheduler.py started RECORD FLAG... | ended RECORD.
 
 A scheduler that stops closes its ZooKeeper session. After a crash, the other schedulers would wait until that session expires.
+That also holds for a standby, because its place in the queue may come first meanwhile.
 """
 
 from __future__ import annotations
@@ -42,44 +43,67 @@ def read_flags(words: list[str]) -> dict[str, str]:
     return flags
 
 
-def is_left_by(scheduler: Scheduler, content: str) -> bool:
-    """Return whether a leader's znode names this machine and this scheduler, and the scheduler's port is free. In doubt, the answer is no."""
+class Znode(NamedTuple):
+    """An ephemeral znode of the election: a candidate's lock with its host name, or the leader's member_… with its host name and port."""
+
+    path: str
+    session: int
+    content: str
+
+    @property
+    def is_member(self) -> bool:
+        return posixpath.basename(self.path).startswith("member_")
+
+
+def has_ended(scheduler: Scheduler) -> bool:
+    """Return whether the scheduler's name means this machine, and its port is free. In doubt, the answer is no."""
     try:
-        endpoint, port = json.loads(content)["serviceEndpoint"], int(scheduler.http_port)
-        if (endpoint["host"], endpoint["port"]) != (scheduler.hostname, port):
-            return False
         addresses = socket.gethostbyname_ex(scheduler.hostname)[2]
-        return all(map(election.is_local, addresses)) and election.is_free(scheduler.ip, port)
-    except (OSError, ValueError, LookupError, TypeError):
+        return all(map(election.is_local, addresses)) and election.is_free(scheduler.ip, int(scheduler.http_port))
+    except (OSError, ValueError):
         return False
 
 
-def delete_leader(scheduler: Scheduler) -> None:
-    """Delete the znodes of the leader's session. Only member_… names a port; the lock could be another scheduler's on this machine."""
+def names_scheduler(znode: Znode, scheduler: Scheduler) -> bool:
+    if not znode.is_member:
+        return znode.content == scheduler.hostname
+    try:
+        endpoint = json.loads(znode.content)["serviceEndpoint"]
+        return bool(endpoint["host"] == scheduler.hostname and str(endpoint["port"]) == scheduler.http_port)
+    except (ValueError, LookupError, TypeError):
+        return False
+
+
+def select_own(found: list[Znode], scheduler: Scheduler) -> list[Znode]:
+    """Return the znodes of the scheduler's sessions. The member comes last, so that a second attempt still finds its session."""
+    sessions = {znode.session for znode in found if names_scheduler(znode, scheduler)}
+    # A leader on another port of this machine has a lock with the same name.
+    sessions -= {znode.session for znode in found if znode.is_member and not names_scheduler(znode, scheduler)}
+    return sorted((znode for znode in found if znode.session in sessions), key=lambda znode: znode.is_member)
+
+
+def delete_candidate(scheduler: Scheduler) -> None:
+    """Delete the scheduler's znodes. They are listed before the port is checked, so a scheduler that starts meanwhile keeps its znodes."""
     path = posixpath.join("/", scheduler.zk_chroot_path.strip("/"), scheduler.serverset_path.strip("/"))
     logins = (scheduler.zk_digest_credentials,) if scheduler.zk_digest_credentials else ()
     with znodes.connect(scheduler.zk_endpoints, logins, election.ANSWER) as session, znodes.unless_gone():
-        owners, members = {}, []
-        for name in session.children(path):
-            node = posixpath.join(path, name)
+        found = []
+        for node in [posixpath.join(path, name) for name in session.children(path)]:
             with znodes.unless_gone():
-                owners[node] = session.read_owner(node)
-                if owners[node] and name.startswith("member_") and is_left_by(scheduler, session.read(node)):
-                    members.append(node)
-        for member in members:
-            locks = [node for node, owner in owners.items() if owner == owners[member] and node != member]
-            # The member goes last, so that a second attempt still finds the session.
-            for node in [*locks, member]:
-                with znodes.unless_gone():
-                    session.delete(node)
-            print(f"The scheduler has left the leader election: deleted {' and '.join([*locks, member])}.", flush=True)
+                if owner := session.read_owner(node):
+                    found.append(Znode(node, owner, session.read(node)))
+        own = select_own(found, scheduler)
+        for znode in own if own and has_ended(scheduler) else ():
+            with znodes.unless_gone():
+                session.delete(znode.path)
+                print(f"The scheduler has left the leader election: deleted {znode.path}.", flush=True)
 
 
 def withdraw(record: str) -> None:
     flags = election.read_record(record)
     scheduler = Scheduler(*(flags.get(name, "") for name in Scheduler._fields))
-    if scheduler.zk_endpoints:
-        election.withdraw("scheduler", lambda: delete_leader(scheduler))
+    if scheduler.zk_endpoints and scheduler.hostname:
+        election.withdraw("scheduler", lambda: delete_candidate(scheduler))
 
 
 if __name__ == "__main__":

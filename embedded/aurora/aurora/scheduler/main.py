@@ -75,7 +75,7 @@ class Program:
         self.zk.add_listener(self.watch_session)
         check_log(options.native_log_file_path, self.zk.exists(f"{options.native_log_zk_group_path}/framework"))
         self.state = "STORAGE_PREPARED"
-        election = self.zk.Election(options.serverset_path)
+        election = self.zk.Election(options.serverset_path, self.host)
         election.run(self.lead, election.lock)
 
     def lead(self, lock):
