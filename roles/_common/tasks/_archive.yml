@@ -13,7 +13,7 @@
 
     - name: Check which archive is in use
       ansible.builtin.stat:
-        path: "{{ item }}"
+        path: "{{ __item }}"
         get_checksum: false
         get_mime: false
         get_attributes: false
@@ -21,6 +21,7 @@
         - "{{ _common_place }}/.aurora-cluster-archive"
         - "{{ _common_archive_directory }}"
         - "{{ _common_archive_directory }}/.aurora-cluster-archive"
+      loop_control: {loop_var: __item}
       register: _common_unpacked
       check_mode: false
 

@@ -19,9 +19,10 @@
 - name: "Mask the packaged units for {{ _common_about.title }}"
   ansible.builtin.file:
     src: /dev/null
-    path: /etc/systemd/system/{{ item }}
+    path: /etc/systemd/system/{{ __item }}
     state: link
   loop: "{{ _common_unwanted_mesos_units | intersect(_common_daemons | map(attribute='unit')) }}"
+  loop_control: {loop_var: __item}
 
 # Last, because they are what tells the next run that it has to go on here if this one is cut off.
 - name: "Remove the configuration for {{ _common_about.title }}"

@@ -2,9 +2,10 @@
 # The next look into the directory makes what is missing there.
 - name: Remove the old passwords from the controller
   ansible.builtin.file:
-    path: "{{ _common_secrets_directory | expanduser | realpath }}/{{ item }}"
+    path: "{{ _common_secrets_directory | expanduser | realpath }}/{{ __item }}"
     state: absent
   loop: "{{ _common_new_passwords }}"
+  loop_control: {loop_var: __item}
   delegate_to: localhost
   vars:
     ansible_connection: local

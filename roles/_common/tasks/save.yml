@@ -38,7 +38,7 @@
         dest: "{{ _common_saved_in }}/{{ _common_component }}-{{ __index }}.tar.gz"
         flat: true
       loop: "{{ _common_seen.directories }}"
-      loop_control: {index_var: __index}
+      loop_control: {loop_var: __item, index_var: __index}
   rescue:
     - name: "Report the failure to save the state: {{ _common_component }}"
       ansible.builtin.fail:

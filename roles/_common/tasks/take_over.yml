@@ -3,23 +3,25 @@
 # in its place until its replacement is on the disk: a run may be interrupted, and the disk may be full.
 - name: "Clean up after any interrupted run: {{ _common_component }}"
   ansible.builtin.file:
-    path: "{{ item }}/replaced-by"
+    path: "{{ __item }}/replaced-by"
     state: absent
   loop: "{{ _common_seen.directories }}"
+  loop_control: {loop_var: __item}
 
 - name: "Create the staging directories: {{ _common_component }}"
   ansible.builtin.file:
-    path: "{{ item }}/replaced-by"
+    path: "{{ __item }}/replaced-by"
     state: directory
     mode: "0755"
   loop: "{{ _common_seen.directories }}"
+  loop_control: {loop_var: __item}
 
 - name: "Unpack the saved state: {{ _common_component }}"
   ansible.builtin.unarchive: # noqa: no-same-owner # the state belongs to the daemon's user
     src: "{{ _common_saved_in }}/{{ _common_component }}-{{ __index }}.tar.gz"
-    dest: "{{ item }}/replaced-by"
+    dest: "{{ __item }}/replaced-by"
   loop: "{{ _common_seen.directories }}"
-  loop_control: {index_var: __index}
+  loop_control: {loop_var: __item, index_var: __index}
 
 - name: "Replace the current state with the saved state: {{ _common_component }}"
   ansible.builtin.include_tasks: _put_aside.yml

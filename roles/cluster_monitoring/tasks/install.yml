@@ -24,10 +24,11 @@
 # They would take the ports at the next boot.
 - name: Disable the units shipped with the packages
   ansible.builtin.systemd_service:
-    name: "{{ item }}"
+    name: "{{ __item }}"
     enabled: false
   loop: "{{ __cluster_monitoring_debian_units }}"
+  loop_control: {loop_var: __item}
   when:
-    - item | regex_replace('[.]service$') in __cluster_monitoring_seen.lacking | default([]) and not ansible_check_mode
+    - __item | regex_replace('[.]service$') in __cluster_monitoring_seen.lacking | default([]) and not ansible_check_mode
     # Beside an installed Prometheus, the packages have only been downloaded.
     - not _common_fetch_only | default(false) or cluster_monitoring_package_name in __cluster_monitoring_seen.lacking

@@ -78,10 +78,11 @@
     - name: Keep the settings out of git
       ansible.builtin.lineinfile:
         path: "{{ __directory }}/.gitignore"
-        line: "{{ item }}"
+        line: "{{ __item }}"
         create: true
         mode: "0644"
       loop: ["/.gitignore", "/{{ __certificate }}", "/{{ devtools_cluster_name }}.json"]
+      loop_control: {loop_var: __item}
 
     - name: Write the cluster's settings
       ansible.builtin.copy:

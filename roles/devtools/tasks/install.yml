@@ -24,10 +24,11 @@
 
 - name: Symlink the archive's executables into /usr/local/bin
   ansible.builtin.file:
-    src: "{{ devtools_archive_directory }}/bin/{{ item.value }}"
-    dest: /usr/local/bin/{{ item.key }}
+    src: "{{ devtools_archive_directory }}/bin/{{ __item.value }}"
+    dest: /usr/local/bin/{{ __item.key }}
     state: link
   loop: "{{ {'aurora': 'kaurora.pex', 'aurora-admin': __admin | default('kaurora_admin.pex', true)} | dict2items }}"
+  loop_control: {loop_var: __item}
   vars:
     __admin: "{{ __devtools_admin.files | map(attribute='path') | map('basename') | sort | last | default('') }}"
   when: devtools_install_method == 'archive' and not ansible_check_mode
