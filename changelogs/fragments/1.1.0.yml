@@ -52,5 +52,7 @@ bugfixes:
   - A package that a component newly needs is installed before the component restarts. A failed installation no longer makes ``reset`` remove a package
     that you installed later. A repository in ``<role>_package_source`` that does not answer fails the run.
   - A certificate that is not valid now no longer replaces a deployed one. After a machine's address has changed, ``restart`` issues a certificate for it.
+  - Preflight also checks values that refer to a role's default, and variables of ``import_playbook``. Before, such a ``dataDir`` in ``zookeeper_options``
+    started ZooKeeper without its data. A role in a loop keeps your ``item``, and your file wins over a role's file of the same name.
   - Both cloud roles refuse a variable that would have no effect. On CloudStack, an offering's name is looked up in the machine's zone.
   - A task's metrics above 10 MB, and a scheduler's backup above 1024 MB, are refused before they fill the memory.

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from ansible.errors import AnsibleActionFail
 from ansible_collections.aurora.cluster.plugins.module_utils._look.certificates import DIRECTORY, is_certificate_file
 from ansible_collections.aurora.cluster.plugins.module_utils._new_address import names_address
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import select_looks
@@ -52,6 +53,8 @@ class ActionModule(ComponentAction):
         component, options = self.build_component(self._task.args, task_vars)
         if component is None:
             return self._execute_module("aurora.cluster.component_files", options, task_vars=task_vars)
+        if component.about.get("errors") and options.get("state") != "absent":
+            raise AnsibleActionFail(f"{task_vars['inventory_hostname']}: {'. '.join(component.about['errors'])}")
         fact = f"aurora_cluster_{component.about['component']}"
         look = self.find_look(component, fact, options, task_vars)
         if look.get("failed"):

@@ -40,8 +40,10 @@ def set_command_line(monkeypatch, options) -> None:
     monkeypatch.setattr(context, "CLIARGS", CLIArgs.from_options(options))
 
 
-def check(monkeypatch, inventory: Path | str, *arguments: str, playbook: str = "playbooks/preflight.yml") -> Checked:
-    """Return what the check finds in an inventory. The arguments are those of ansible-playbook."""
+def check(
+    monkeypatch, inventory: Path | str, *arguments: str, playbook: str = "playbooks/preflight.yml", imported: str = "{}"
+) -> Checked:
+    """Return what the check finds in an inventory. The arguments are those of ansible-playbook. imported: the vars of an import, as YAML."""
     warnings: list[str] = []
     monkeypatch.chdir(ROOT)
     monkeypatch.setattr(checks, "warn", warnings.append)
@@ -56,6 +58,7 @@ def check(monkeypatch, inventory: Path | str, *arguments: str, playbook: str = "
     HostVars(hosts, variables, loader)
     chosen = [host.name for host in command.get_host_list(hosts, context.CLIARGS["subset"])]
     known = {**variables.get_vars(host=hosts.get_host(chosen[0])), "ansible_play_hosts_all": chosen}
+    known |= loader.load(trust_as_template(imported))
     return Checked(Templar(loader, variables=known).template(trust_as_template(expression())), warnings)
 
 

@@ -13,9 +13,15 @@ from collections.abc import Mapping
 from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, DAEMONS
 from ansible_collections.aurora.cluster.plugins.module_utils._hosts.entries import canonical
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.facts import read_variable
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.facts import read_raw_variables, read_variable
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import (
+    evaluate_in_role,
+    plain_variables,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import default, role_of
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import drop_omitted
 
 Hostvars = Mapping[str, Mapping[str, object]]
 Groups = Mapping[str, list]
@@ -39,8 +45,15 @@ def setting(hostvars: Hostvars, groups: Groups, variable: str, host: str | None 
     """
     members = [host] if host else list(groups.get(role_of(variable), []))[:1]
     variables = hostvars[members[0]] if members and members[0] in hostvars else {}
-    given = variables.get(variable)
-    return default(variable, variables) if given is None else given
+    given = plain_variables(variables, [variable]).get(variable)
+    if isinstance(given, Unresolved):
+        raw = read_raw_variables(hostvars, members[0])
+        given = evaluate_in_role(raw, hostvars, members[0], role_of(variable), variable)
+    if isinstance(given, Unresolved):
+        raise AnsibleError(
+            f"host {members[0]}: cannot evaluate {variable} for other machines ({given.reason}): use a literal value"
+        )
+    return default(variable, variables) if given is None else drop_omitted(given)
 
 
 def list_plain_ports(hostvars: Hostvars, groups: Groups, host: str) -> list[int]:

@@ -11,8 +11,10 @@ from ansible.vars.hostvars import HostVarsVars
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.facts import read_raw_variables
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import cluster_hosts
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import read_role_files
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.templates import Search
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import drop_omitted
 from jinja2 import Undefined, UndefinedError
 
 ADDRESS_VARIABLES = ("ansible_host", "ansible_ssh_host", "ansible_port", "cluster_address")
@@ -97,6 +99,12 @@ def plain_in_turn(raw, names, loader, host):
     return values
 
 
+def evaluate_in_role(raw, hostvars, host, role, name):
+    """Return the value that a variable has while its role runs, where the role's defaults exist too; or Unresolved."""
+    variables = {**read_role_files(role, "defaults"), **raw, "hostvars": hostvars}
+    return plain_variables(HostVarsVars(variables, hostvars._loader, host), [name])[name]
+
+
 def looked_at(name, known):
     """Whether a variable is read here. One that only begins like a role's may be of somebody else's roles, which know what it refers to."""
     return (
@@ -107,15 +115,15 @@ def looked_at(name, known):
     )
 
 
-def plain_hosts(hostvars, groups, known):
+def plain_hosts(hostvars, groups, known, imported=None):
     """Return, for each machine of the cluster, what the inventory sets for it and the checks look at, and the names of all it sets.
 
-    Both are dictionaries by host. Names are without those that Ansible itself sets.
+    Both are dictionaries by host. The names leave out the variables that Ansible itself sets. `imported` are variables that override the inventory's.
     """
     hosts, names = {}, {}
     wanted = {}
     for host in cluster_hosts(groups):
-        raw = read_raw_variables(hostvars, host)
+        raw = {**read_raw_variables(hostvars, host), **(imported or {})}
         for name in raw:
             if name not in wanted:
                 wanted[name] = looked_at(name, known)
@@ -129,6 +137,11 @@ def plain_hosts(hostvars, groups, known):
         if looking:
             own = HostVarsVars({**raw, "hostvars": hostvars}, hostvars._loader, host)
             hosts[host].update(plain_variables(own, looking))
+        for name, value in hosts[host].items():
+            if isinstance(value, Unresolved) and name not in READ_BY_OTHERS and (role := known.role_of(name)):
+                hosts[host][name] = evaluate_in_role(raw, hostvars, host, role.name, name)
+            if name.endswith("_options"):
+                hosts[host][name] = drop_omitted(hosts[host][name])
         names[host] = [name for name in raw if not name.startswith("ansible_")]
         unresolved = {name: value for name, value in hosts[host].items() if isinstance(value, Unresolved)}
         if unresolved:

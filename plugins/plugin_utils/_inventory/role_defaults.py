@@ -7,8 +7,11 @@ from __future__ import annotations
 import functools
 import os
 from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
 
 import yaml
+from ansible.parsing.dataloader import DataLoader
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import mesos
 
@@ -26,6 +29,16 @@ def role_of(variable: str) -> str:
 def defaults(role: str) -> dict[str, object]:
     with open(os.path.join(ROLES, role, "defaults", "main.yml"), encoding="utf-8") as stream:
         return yaml.safe_load(stream)
+
+
+@functools.cache
+def read_role_files(role: str, kind: str) -> dict[str, Any]:
+    """Return a role's `defaults` or `vars`, from main.yml or from the files in main/."""
+    place = Path(ROLES, role, kind)
+    found: dict[str, Any] = {}
+    for path in sorted([*place.glob("main.yml"), *place.glob("main/*.yml")]):
+        found.update(DataLoader().load_from_file(str(path), cache="none", trusted_as_template=True) or {})
+    return found
 
 
 def default(variable: str, variables: Mapping[str, object] | None = None) -> object:

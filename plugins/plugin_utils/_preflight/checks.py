@@ -15,6 +15,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.agreemen
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.balancers import check_balancers
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.directories import check_archives
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.imported import check_imported, find_imported
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.inventory import (
     check_inventory,
     misspelt_groups,
@@ -48,7 +49,8 @@ def inventory_problems(hostvars, groups, chosen):
     groups = plain_groups(groups)
     meant = misspelt_groups(groups)
     groups.update({wanted: groups[name] for name, wanted in meant.items()})
-    hosts, names = plain_hosts(hostvars, groups, known)
+    imported = find_imported(hostvars)
+    hosts, names = plain_hosts(hostvars, groups, known, imported)
     unused = list_unused_options(known)
     hosts = {
         host: {name: value for name, value in found.items() if name not in unused} for host, found in hosts.items()
@@ -73,6 +75,7 @@ def inventory_problems(hostvars, groups, chosen):
     for host in hosts:
         for name in list_playbook_relative(hostvars, host, known.options.keys() - unused):
             problems.add(f"{name} depends on playbook_dir, which differs between plays: use inventory_dir", host)
+    check_imported(imported, hosts, hostvars, known, problems, warnings)
     check_role_variables(hosts, groups, known, problems)
     check_job_roles(hosts, groups, known.defaults, problems, warnings)
     check_receivers(hosts, groups, problems)

@@ -12,6 +12,10 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import m
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import cluster_hosts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import READ_BY_OTHERS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import find_problems
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.typed_flags import (
+    find_conflict,
+    find_value_problems,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import did_you_mean, misspelt
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.written import spellings
@@ -23,7 +27,6 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.passed_o
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.proxies import check_proxies
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.resources import check_resources
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.typed_flags import find_conflict
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.units import check_unit_options
 
 # Mesos' own name for what the role, as Aurora's documents, calls a slave.
@@ -188,6 +191,9 @@ def check_flags(hosts, groups, known, problems):
                     )
                 elif form := missed_form(known, daemon, str(flag), value):
                     problems.add(f"{name}: invalid value '{value}' for {flag}: expected {form}", host)
+                elif flag in known.typed[daemon]:
+                    for text in find_value_problems(name, flag, value, known.typed[daemon][flag], known):
+                        problems.add(text, host)
 
 
 def check_typed_flags(hosts, groups, known, problems):

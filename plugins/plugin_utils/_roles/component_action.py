@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Any
 
 from ansible.utils.display import Display
@@ -11,18 +12,23 @@ from ansible_collections.aurora.cluster.plugins.module_utils._renamed import tel
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Action
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import MARK, name_command
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.typed_flags import list_bypassing_flags
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.blockers import (
     find_blockers,
     find_untimely_certificates,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component import Component, Files
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.description import expand_description, expand_files
-from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.variables import RoleVariables
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.variables import ROLES, RoleVariables
 
 
 def component_looks(answer: dict[str, Any]) -> list[dict[str, Any]]:
     """Return the facts about components; Ansible adds facts of its own, such as the Python that it found."""
     return [seen for name, seen in answer.get("ansible_facts", {}).items() if name.startswith("aurora_cluster_")]
+
+
+def is_in_our_roles(place: str) -> bool:
+    return Path(place).resolve().is_relative_to(ROLES.resolve())
 
 
 class ComponentAction(Action):
@@ -38,8 +44,11 @@ class ComponentAction(Action):
     def read_description(self, variables: RoleVariables, component: str) -> dict[str, Any]:
         """Return the options about, machine and others as the component's role has them; UndefinedError or AnsibleError where one has no value."""
         about = "_common_about" if "_common_about" in variables else f"__{component}_about"
+        description = expand_description(variables[about], variables.lookup)
+        if errors := list_bypassing_flags(component, variables):
+            description["errors"] = errors
         return {
-            "about": expand_description(variables[about], variables.lookup),
+            "about": description,
             "machine": expand_description(variables["_common_machine_wide"], variables.lookup),
             "others": plain(variables["_common_others"]),
         }
@@ -64,7 +73,9 @@ class ComponentAction(Action):
             lookup = self._shared_loader_obj.lookup_loader.get(
                 "aurora.cluster.brought_file", loader=self._loader, templar=self._templar
             )
-            return lookup.run([source], task_vars)[0]
+            # A user's file may have the name of a role's file.
+            places = sorted(task_vars.get("ansible_search_path", []), key=is_in_our_roles)
+            return lookup.run([source], {**task_vars, "ansible_search_path": places})[0]
 
         nothing: dict[str, Any] = {"files": {}, "directories": {}, "identity": [], "mark": ""}
         return Component(about, {**nothing, **machine}, read), options

@@ -7,7 +7,6 @@ Each variable is evaluated once. The roles' own templates go to _roles/quick_tem
 
 from __future__ import annotations
 
-import functools
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
@@ -15,10 +14,9 @@ from typing import Any
 
 from ansible import template
 from ansible.errors import AnsibleError
-from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import defaults
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import defaults, read_role_files
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.quick_templates import (
     NoValue,
     compile_template,
@@ -29,16 +27,6 @@ ROLES = Path(__file__).parents[3] / "roles"
 REFERENCE = re.compile(r"\{\{ (\w+) \}\}")
 # What all machines have in common, and would take as long as there are machines.
 SHARED = ("groups", "hostvars")
-
-
-@functools.cache
-def read_role_files(role: str, kind: str) -> dict[str, Any]:
-    """Return a role's `defaults` or `vars`, from main.yml or from the files in main/."""
-    place = ROLES / role / kind
-    found: dict[str, Any] = {}
-    for path in sorted([*place.glob("main.yml"), *place.glob("main/*.yml")]):
-        found.update(DataLoader().load_from_file(str(path), cache="none", trusted_as_template=True) or {})
-    return found
 
 
 def _is_template(value: Any) -> bool:

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import os
+from collections.abc import Mapping
 from typing import Any
 
 from ansible.errors import AnsibleError
@@ -19,6 +20,24 @@ try:
     from ansible.utils.collection_loader._collection_finder import _get_collection_playbook_path as find_playbook
 except ImportError:
     find_playbook = None
+
+try:
+    from ansible._internal._templating._utils import Omit, TemplateContext
+except ImportError:
+    Omit = TemplateContext = None
+
+
+def find_task_variables() -> Mapping[str, Any]:
+    """Return the variables of the task whose template is being evaluated, without templating; or none if that is unknown."""
+    context = TemplateContext.current(optional=True) if TemplateContext else None
+    return getattr(getattr(context, "templar", None), "available_variables", {})
+
+
+def drop_omitted(value: Any) -> Any:
+    """Return a dictionary without the keys whose value is `omit`. Ansible drops them only after the last filter of a template."""
+    if Omit is None or not isinstance(value, dict):
+        return value
+    return {key: item for key, item in value.items() if item is not Omit}
 
 
 def find_origin(value: object) -> Any:

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 import yaml
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, DAEMONS, SERVICES
-from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.variables import read_role_files
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import read_role_files
 
 ROOT = Path(__file__).parents[3]
 ENTRY_POINTS = {"main", "look", "install", "configure", "uninstall"}

@@ -144,3 +144,14 @@ def test_clients_and_executors_are_told_how_agents_run_images(run, role, agents,
     groups = {"zookeeper": {"hosts": {"zk": None}}, "mesos_slave": {"hosts": {"s1": None}, "vars": agents}}
     groups[role] = {"hosts": {"a1": {"ansible_host": "192.0.2.2"}}}
     assert run(role, role, groups, "{{ devtools_images }}" if role == "devtools" else FLAGS) == {"a1": told}
+
+
+def test_the_scheduler_s_options_may_refer_to_the_defaults_of_its_role(run):
+    options = {"thermos_executor_flags": "--announcer-serverset-path=/{{ aurora_scheduler_user }}-tasks"}
+    groups = {
+        "zookeeper": {"hosts": {"zk": None}},
+        "aurora_scheduler": {"hosts": {"a1": None}, "vars": {"aurora_scheduler_options": options}},
+        "cluster_balancer": {"hosts": {"b1": None}},
+    }
+    path = "{{ (hostvars | aurora.cluster._announcing(groups)).path }}"
+    assert run("cluster_balancer", "cluster_balancer", groups, path) == {"b1": "/aurora-tasks"}

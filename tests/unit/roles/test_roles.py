@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 import yaml
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
-from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.variables import read_role_files
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import read_role_files
 
 ROLES_DIR = Path(__file__).parents[3] / "roles"
 ROLES = sorted(path.name for path in ROLES_DIR.iterdir() if path.is_dir())

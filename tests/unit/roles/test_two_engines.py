@@ -9,11 +9,12 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import read_role_files
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.quick_templates import (
     compile_template,
     render_template,
 )
-from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.variables import RoleVariables, read_role_files
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.variables import RoleVariables
 from jinja2 import UndefinedError
 
 NO_VALUE = "no value"

@@ -12,12 +12,11 @@ import pytest
 import yaml
 from ansible_collections.aurora.cluster.plugins.module_utils import _renamed
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import roles, typed_flags
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import (
     agreement,
     machines,
     scheduler_flags,
-    typed_flags,
     variables,
 )
 

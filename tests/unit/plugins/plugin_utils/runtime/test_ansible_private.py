@@ -36,3 +36,9 @@ def test_values_for_jobs_are_refused_if_a_vault_cannot_be_recognised(monkeypatch
     assert find_secrets([{}, {}], ["jobs"], variables) == set()
     with pytest.raises(AnsibleError, match=f"With ansible-core {__version__}, .* come from a vault"):
         find_secrets([{"name": "value"}], ["jobs"], variables)
+
+
+def test_preflight_goes_on_without_the_variables_of_an_import(monkeypatch, checked):
+    monkeypatch.setattr(ansible_private, "TemplateContext", None)
+    monkeypatch.setattr(ansible_private, "Omit", None)
+    assert checked(imported="{firewall_enabled: true}").problems == []

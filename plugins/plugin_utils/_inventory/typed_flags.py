@@ -8,6 +8,10 @@ It may while the variable is unset. So a release can give a flag a variable, and
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import Any
+
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import find_problems
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import Known, load_roles
 
 # The plan, the firewall, other components or a secured cluster's settings read these variables, and would miss a value in the options.
 # No release has accepted their flags there. Adding a variable breaks the inventories that set its flag.
@@ -31,3 +35,25 @@ def find_conflict(flag: str, variable: str, variables: Mapping[str, object]) -> 
     if variables.get(variable) not in (None, ""):
         return f"{flag!r} and {variable} are both set: remove one of them"
     return ""
+
+
+def find_value_problems(options: str, flag: str, value: Any, variable: str, known: Known) -> list[str]:
+    """Return what is wrong with a flag's number in the options. The limits of the flag's variable apply there too."""
+    if variable in READ_ELSEWHERE or known.options[variable].get("type") != "int":
+        return []
+    return [text.replace(variable, f"{options}.{flag}") for text in find_problems(variable, value, known)]
+
+
+def list_bypassing_flags(role: str, variables: Mapping[str, Any]) -> list[str]:
+    """Return an error for each flag in a role's options that would bypass the guards of its variable, such as those of a data directory.
+
+    `variables` are the role's own, so this also holds for a role without preflight, and for values that preflight cannot evaluate.
+    """
+    found = []
+    for name in (f"{role}_options", f"{role}_observer_options"):
+        options = variables.get(name)
+        for flag in options if isinstance(options, Mapping) else ():
+            variable = load_roles().typed.get(name.removesuffix("_options"), {}).get(flag)
+            if variable in READ_ELSEWHERE:
+                found.append(f"{name}: {find_conflict(flag, variable, {})}")
+    return found

@@ -1,0 +1,83 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A role in a user's own play or role, where no preflight runs; on this computer in check mode."""
+
+from __future__ import annotations
+
+import json
+import os
+import sys
+from pathlib import Path
+
+import pytest
+import yaml
+from run_ansible import run_ansible
+
+ROOT = Path(__file__).parents[3]
+CONFIGURE = {"name": "aurora.cluster.zookeeper", "tasks_from": "configure"}
+
+
+@pytest.fixture
+def wrap(tmp_path):
+    """Run a task of a role of the user, which has the file log4j.properties."""
+
+    def run(task, role="zookeeper"):
+        for name, text in (("tasks/main.yml", json.dumps([task])), ("files/log4j.properties", "mine=yes\n")):
+            (path := tmp_path / "roles/wrapper" / name).parent.mkdir(parents=True)
+            path.write_text(text)
+        host = {
+            "ansible_connection": "local",
+            "ansible_python_interpreter": sys.executable,
+            "cluster_address": "192.0.2.1",
+        }
+        groups = {
+            name: {"hosts": {"localhost": host}}
+            for name in ("aurora_cluster", "zookeeper", "mesos_master", "aurora_scheduler", role)
+        }
+        (tmp_path / "inventory.json").write_text(json.dumps(groups))
+        (tmp_path / "play.yml").write_text(json.dumps([{"hosts": role, "gather_facts": False, "roles": ["wrapper"]}]))
+        command = ["ansible-playbook", "-i", tmp_path / "inventory.json", "--check", "--diff", tmp_path / "play.yml"]
+        done = run_ansible(command, cwd=ROOT, env={**os.environ, "ANSIBLE_NOCOLOR": "1", "ANSIBLE_FORCE_COLOR": "0"})
+        return done.returncode, done.stdout + done.stderr
+
+    return run
+
+
+@pytest.mark.ansible
+@pytest.mark.system
+def test_the_user_s_file_and_omit_mean_what_they_mean_elsewhere(wrap):
+    variables = {
+        "zookeeper_files": {"/etc/mine.properties": {"src": "log4j.properties", "mode": "0644"}},
+        "zookeeper_options": {"maxClientCnxns": "{{ limit | default(omit) }}"},
+    }
+    status, said = wrap({"ansible.builtin.include_role": CONFIGURE, "vars": variables})
+    assert status == 0, said
+    assert "+mine=yes\n" in said
+    assert "+maxClientCnxns=0\n" in said
+
+
+@pytest.mark.ansible
+@pytest.mark.system
+@pytest.mark.parametrize("entry_point", ["main", "configure"])
+def test_a_data_directory_in_the_options_is_refused(wrap, entry_point):
+    role = {**CONFIGURE, "tasks_from": entry_point}
+    status, said = wrap(
+        {"ansible.builtin.include_role": role, "vars": {"zookeeper_options": {"dataDir": "/srv/other"}}}
+    )
+    assert (status, "+dataDir" in said, "set zookeeper_data_dir instead" in said) == (2, False, True), said
+
+
+def list_loops(tasks):
+    for task in tasks:
+        if "loop" in task:
+            yield task
+        for part in ("block", "rescue", "always"):
+            yield from list_loops(task.get(part, []))
+
+
+def test_no_loop_of_a_machine_s_role_hides_the_user_s_item():
+    files = [
+        file for file in ROOT.glob("roles/*/tasks/*.yml") if not file.parts[-3].startswith(("instances_", "build"))
+    ]
+    loops = [task for file in files for task in list_loops(yaml.safe_load(file.read_text(encoding="utf-8")))]
+    assert loops
+    assert [task["name"] for task in loops if "loop_var" not in task.get("loop_control", {})] == []
