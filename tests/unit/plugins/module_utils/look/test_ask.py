@@ -81,6 +81,20 @@ def test_masters_and_schedulers_tell_how_many_vote():
         assert "replicas" not in ask.ask("aurora_scheduler", "127.0.0.1", [port])
 
 
+@pytest.mark.parametrize(("leads", "replicas", "healthy"), [(False, 1, False), (False, 2, True), (True, 1, True)])
+def test_a_follower_is_healthy_only_when_its_log_has_found_another_member(leads, replicas, healthy):
+    metrics = {"registrar/log/ensemble_size": replicas, "log/ensemble_size": replicas}
+    metrics |= {"master/elected": int(leads), "registrar/log/recovered": 1}
+    answers = {
+        METRICS: (200, metrics),
+        SLAVES: (200 if leads else 307, {}),
+        "/leaderhealth": (200 if leads else 503, {}),
+    }
+    with daemon(answers) as port:
+        assert ask.ask("mesos_master", "127.0.0.1", [port])["healthy"] == healthy
+        assert ask.ask("aurora_scheduler", "127.0.0.1", [port], library_port=port)["healthy"] == healthy
+
+
 def test_no_proxy_answers_for_a_daemon(monkeypatch):
     with daemon({}) as proxy, daemon({}) as gone:
         pass
