@@ -36,3 +36,22 @@ def test_the_plan_knows_agents_whose_machine_was_copied():
     looks = {"mesos_slave": {"a": {"member": "S0"}, "b": {"member": "S0"}, "c": {"member": "S2"}, "d": {"member": ""}}}
     assert copied_agents(looks) == ["S0"]
     assert copied_agents({}) == []
+
+
+@pytest.mark.parametrize(
+    ("units", "said"),
+    [
+        (["kafka-zk.service"], "port 2181 belongs to kafka-zk.service: stop that unit, or choose another port"),
+        (["kafka-zk.service", "zookeeper.service"], ""),  # on two addresses
+        ([None], ""),
+    ],
+)
+def test_the_answer_of_another_unit_is_not_taken_for_ours(monkeypatch, units, said):
+    answer = {"healthy": True, "mode": "standalone", "message": ""}
+    holders = [{"port": 22, "unit": "ssh.service"}, *({"port": 2181, "unit": unit} for unit in units)]
+    monkeypatch.setattr(component_health, "ask", lambda *_arguments, **_more: answer)
+    monkeypatch.setattr(component_health, "listening", lambda: holders)
+    members = [{"host": "zk", "ports": [2181], "library_port": None}]
+    wanted = {"daemon": "zookeeper", "members": members, "need": None, "one_leader": False, "agent_id": ""}
+    module = SimpleNamespace(params={**wanted, "unit": "zookeeper.service"}, run_command=lambda _words: (0, "", ""))
+    assert component_health.wait(module)[1] == said
