@@ -63,7 +63,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
         except Exception:
             log.exception("%s %s", self.command, self.path)
             self.server.errors += 1
-            self.send(500, "Internal error; see the log for details.\n")
+            with contextlib.suppress(ConnectionError):  # the client may have given up meanwhile
+                self.send(500, "Internal error; see the log for details.\n")
 
     do_HEAD = do_POST = do_GET
 
