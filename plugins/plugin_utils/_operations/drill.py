@@ -16,7 +16,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import 
 # Seconds. Mesos gives up an agent that it does not hear of for 75.
 LASTS = 20
 RESTART = "systemd restart delay, 3 s"
-SESSION = "ZooKeeper session timeout, 10 to 15 s"
+SESSION = "ZooKeeper session timeout, 10 to 15 s by default"
 # Name: what fails, what bounds the time until the cluster is healthy again, and the component that fails.
 DRILLS = {
     "zookeeper-leader": ("The ZooKeeper leader is killed", RESTART, "zookeeper"),
