@@ -11,7 +11,7 @@ from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain_variables
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import Known, effective_value
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.templates import GIVEN, LATE
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.templates import GIVEN, LATE, refers_to
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import find_task_variables
 
@@ -52,6 +52,14 @@ def _describes_cluster(name: str, known: Known) -> bool:
     return name.startswith(("aurora_cluster_", "cluster_")) and name != "aurora_cluster_confirm"
 
 
+def check_paths(imported: Mapping[str, Any], known: Known, problems: Problems) -> None:
+    for name in imported:
+        if name in known.options and refers_to({**imported, "playbook_dir": ""}, name, "playbook_dir"):
+            problems.add(
+                f"{name} depends on playbook_dir, which in an import is the collection's directory: use inventory_dir"
+            )
+
+
 def check_imported(
     imported: Mapping[str, Any],
     hosts: Mapping[str, Mapping[str, Any]],
@@ -61,6 +69,7 @@ def check_imported(
     warnings: Problems,
 ) -> None:
     """hosts: the values with the import's variables."""
+    check_paths(imported, known, problems)
     names = [name for name in imported if name in known.options and _describes_cluster(name, known)]
     for name in INVENTORY_ONLY.intersection(names):
         for host, variables in hosts.items():

@@ -13,6 +13,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import find_problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import load_roles
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.imported import check_paths, find_imported
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.options import (
     check_option_name,
     find_meant,
@@ -36,6 +37,9 @@ def find_option_problems(hostvars: Any, groups: Mapping[str, list[str]]) -> list
         for name, value in plain_variables(hostvars[host], given).items() if given else ():
             for problem in () if isinstance(value, Unresolved) else find_problems(name, value, known):
                 problems.add(problem, host)
+    imported = find_imported(hostvars)
+    check_paths(imported, known, problems)
+    names[hosts[0]] += imported
     check_names(names, known, problems, Problems(hosts))
     if "preflight" not in list_running_playbooks():  # which shows all warnings
         for name in sorted(set().union(*names.values()) - known.options.keys()):
