@@ -28,6 +28,7 @@ minor_changes:
   - The embedded scheduler has cron jobs and quotas, and keeps the last ten updates of a job. Its page of a job begins with the job's health and last failure.
     ``import_jobs`` and ``replace_scheduler`` move cron jobs and quotas in both directions.
   - A Mesos master or an Aurora scheduler that stops or crashes leaves the leader election immediately. Nobody waits for its ZooKeeper session to expire.
+    A rolling restart stops the leader only after the followers have joined the replicated log.
   - The clients start faster. Logs and the observer's pages stay fast on an agent with thousands of ended tasks.
   - On CloudStack, ``provision`` opens the public ports in isolated networks and VPC tiers too. With ``static_nat``, it also opens the ports for teams.
   - plan, status - show when ``site`` would change or start the firewall. ``status`` also shows a nightly backup that has failed or is overdue.
@@ -54,5 +55,6 @@ bugfixes:
   - A certificate that is not valid now no longer replaces a deployed one. After a machine's address has changed, ``restart`` issues a certificate for it.
   - Preflight also checks values that refer to a role's default, and variables of ``import_playbook``. Before, such a ``dataDir`` in ``zookeeper_options``
     started ZooKeeper without its data. A role in a loop keeps your ``item``, and your file wins over a role's file of the same name.
+    A single role refuses a changed data directory, and fails if another program answers on its port.
   - Both cloud roles refuse a variable that would have no effect. On CloudStack, an offering's name is looked up in the machine's zone.
   - A task's metrics above 10 MB, and a scheduler's backup above 1024 MB, are refused before they fill the memory.

@@ -13,6 +13,7 @@ from ansible.errors import AnsibleActionFail
 from ansible_collections.aurora.cluster.plugins.module_utils._look.certificates import DIRECTORY, is_certificate_file
 from ansible_collections.aurora.cluster.plugins.module_utils._new_address import names_address
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import select_looks
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.states import changed_identity
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component import Component, Files, packed
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component_action import ComponentAction
 
@@ -45,6 +46,17 @@ def choose_files(component: Component, seen: dict[str, Any], task: dict[str, Any
     return component.to_remove(seen)  # remove the whole component
 
 
+def refuse_losses(component: Component, seen: dict[str, Any], task_vars: dict[str, Any]) -> None:
+    """Refuse to start a member without its data. A role in a user's play has no preflight and no plan that would."""
+    errors = list(component.about.get("errors", []))
+    if "__aurora_cluster_plan" not in task_vars and "state" in component.about:
+        directories = component.about["state"]["settings"]
+        guarded = [item for item in component.wanted()["identity"] if item["setting"] in directories]
+        errors += changed_identity({**seen, "wanted": {"identity": guarded}}, running=True, operation="")[0]
+    if errors:
+        raise AnsibleActionFail(f"{task_vars['inventory_hostname']}: {' '.join(errors)}")
+
+
 class ActionModule(ComponentAction):
     def run(self, tmp: None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         super().run(tmp, task_vars)
@@ -53,12 +65,12 @@ class ActionModule(ComponentAction):
         component, options = self.build_component(self._task.args, task_vars)
         if component is None:
             return self._execute_module("aurora.cluster.component_files", options, task_vars=task_vars)
-        if component.about.get("errors") and options.get("state") != "absent":
-            raise AnsibleActionFail(f"{task_vars['inventory_hostname']}: {'. '.join(component.about['errors'])}")
         fact = f"aurora_cluster_{component.about['component']}"
         look = self.find_look(component, fact, options, task_vars)
         if look.get("failed"):
             return look
+        if options.get("state") != "absent":
+            refuse_losses(component, look["ansible_facts"][fact], task_vars)
         chosen = choose_files(component, look["ansible_facts"][fact], options)
         if chosen is None:
             return {"changed": False, "written": []}

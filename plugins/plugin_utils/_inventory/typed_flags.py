@@ -45,15 +45,20 @@ def find_value_problems(options: str, flag: str, value: Any, variable: str, know
 
 
 def list_bypassing_flags(role: str, variables: Mapping[str, Any]) -> list[str]:
-    """Return an error for each flag in a role's options that would bypass the guards of its variable, such as those of a data directory.
+    """Return an error for each flag in a role's options or environment that would bypass the guards of its variable, such as those of a data directory.
 
     `variables` are the role's own, so this also holds for a role without preflight, and for values that preflight cannot evaluate.
     """
+    places = {f"{daemon}_options": daemon for daemon in (role, f"{role}_observer")}
+    if role in ("mesos_master", "mesos_slave"):  # Mesos also reads each flag from the environment
+        places[f"{role}_environment"] = role
     found = []
-    for name in (f"{role}_options", f"{role}_observer_options"):
-        options = variables.get(name)
-        for flag in options if isinstance(options, Mapping) else ():
-            variable = load_roles().typed.get(name.removesuffix("_options"), {}).get(flag)
-            if variable in READ_ELSEWHERE:
-                found.append(f"{name}: {find_conflict(flag, variable, {})}")
+    for name, daemon in places.items():
+        given = variables.get(name)
+        for key in given if isinstance(given, Mapping) else ():
+            flag = str(key)
+            if name.endswith("_environment"):
+                flag = flag.removeprefix("MESOS_").lower() if flag.startswith("MESOS_") else ""
+            if (variable := load_roles().typed.get(daemon, {}).get(flag)) in READ_ELSEWHERE:
+                found.append(f"{name}: {find_conflict(key, variable, {})}")
     return found

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-from pathlib import Path
 from typing import Any
 
 from ansible.utils.display import Display
@@ -19,16 +18,12 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.blockers imp
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component import Component, Files
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.description import expand_description, expand_files
-from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.variables import ROLES, RoleVariables
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.variables import RoleVariables, prefer_users_files
 
 
 def component_looks(answer: dict[str, Any]) -> list[dict[str, Any]]:
     """Return the facts about components; Ansible adds facts of its own, such as the Python that it found."""
     return [seen for name, seen in answer.get("ansible_facts", {}).items() if name.startswith("aurora_cluster_")]
-
-
-def is_in_our_roles(place: str) -> bool:
-    return Path(place).resolve().is_relative_to(ROLES.resolve())
 
 
 class ComponentAction(Action):
@@ -73,9 +68,7 @@ class ComponentAction(Action):
             lookup = self._shared_loader_obj.lookup_loader.get(
                 "aurora.cluster.brought_file", loader=self._loader, templar=self._templar
             )
-            # A user's file may have the name of a role's file.
-            places = sorted(task_vars.get("ansible_search_path", []), key=is_in_our_roles)
-            return lookup.run([source], {**task_vars, "ansible_search_path": places})[0]
+            return lookup.run([source], prefer_users_files(task_vars))[0]
 
         nothing: dict[str, Any] = {"files": {}, "directories": {}, "identity": [], "mark": ""}
         return Component(about, {**nothing, **machine}, read), options

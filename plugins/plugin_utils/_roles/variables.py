@@ -7,6 +7,7 @@ Each variable is evaluated once. The roles' own templates go to _roles/quick_tem
 
 from __future__ import annotations
 
+import functools
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
@@ -33,6 +34,15 @@ def _is_template(value: Any) -> bool:
     return isinstance(value, str) and ("{{" in value or "{%" in value)
 
 
+def _is_in_our_roles(place: str) -> bool:
+    return Path(place).resolve().is_relative_to(ROLES.resolve())
+
+
+def prefer_users_files(variables: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the variables with the collection's roles last in the search path, because a user's file may have the name of a role's file."""
+    return {**variables, "ansible_search_path": sorted(variables.get("ansible_search_path", []), key=_is_in_our_roles)}
+
+
 class RoleVariables(Mapping[str, Any]):
     """given: what a task would see without the role; templar: Ansible's, of that task.
 
@@ -53,9 +63,15 @@ class RoleVariables(Mapping[str, Any]):
 
     def __getitem__(self, name: str) -> Any:
         if name not in self._found:
-            evaluate = self._evaluate if name in self._ours else self._ask_ansible
-            self._found[name] = evaluate(self.all[name])
+            value = self.all[name]
+            self._found[name] = (
+                self._evaluate(value) if name in self._ours else self._ask_ansible(value, self._users_templar)
+            )
         return self._found[name]
+
+    @functools.cached_property
+    def _users_templar(self) -> Templar:
+        return self._templar.copy_with_new_env(available_variables=prefer_users_files(self.all))
 
     def __iter__(self) -> Iterator[str]:
         return iter(self.all)
@@ -73,11 +89,11 @@ class RoleVariables(Mapping[str, Any]):
             arguments["_common_secrets"] = secrets
         return self._templar.copy_with_new_env(available_variables={**self.all, **arguments}).evaluate_expression(call)
 
-    def _ask_ansible(self, value: Any) -> Any:
+    def _ask_ansible(self, value: Any, templar: Templar) -> Any:
         if isinstance(value, str) and (named := REFERENCE.fullmatch(value)) and named[1] in self.all:
             return self[named[1]]
         try:
-            return self._templar.template(value)
+            return templar.template(value)
         except AnsibleError as error:
             return NoValue(str(error))
 
@@ -91,7 +107,7 @@ class RoleVariables(Mapping[str, Any]):
             return [self._evaluate(item) for item in value]
         if not _is_template(value):
             return value
-        return render_template(value, self) if compile_template(value) else self._ask_ansible(value)
+        return render_template(value, self) if compile_template(value) else self._ask_ansible(value, self._templar)
 
 
 def preload(roles: Iterable[str]) -> None:

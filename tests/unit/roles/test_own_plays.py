@@ -46,12 +46,17 @@ def wrap(tmp_path):
 @pytest.mark.system
 def test_the_user_s_file_and_omit_mean_what_they_mean_elsewhere(wrap):
     variables = {
-        "zookeeper_files": {"/etc/mine.properties": {"src": "log4j.properties", "mode": "0644"}},
+        "zookeeper_files": {
+            "/etc/mine.properties": {"src": "log4j.properties", "mode": "0644"},
+            "/etc/also.properties": {"content": "also {{ lookup('file', 'log4j.properties') }}", "mode": "0644"},
+        },
         "zookeeper_options": {"maxClientCnxns": "{{ limit | default(omit) }}"},
     }
     status, said = wrap({"ansible.builtin.include_role": CONFIGURE, "vars": variables})
     assert status == 0, said
     assert "+mine=yes\n" in said
+    assert "+also mine=yes\n" in said
+    assert "+log4j.rootLogger" in said
     assert "+maxClientCnxns=0\n" in said
 
 
@@ -64,6 +69,22 @@ def test_a_data_directory_in_the_options_is_refused(wrap, entry_point):
         {"ansible.builtin.include_role": role, "vars": {"zookeeper_options": {"dataDir": "/srv/other"}}}
     )
     assert (status, "+dataDir" in said, "set zookeeper_data_dir instead" in said) == (2, False, True), said
+
+
+@pytest.mark.ansible
+@pytest.mark.system
+@pytest.mark.parametrize("name", ["data", "other"])
+def test_a_server_keeps_its_data_directory(wrap, tmp_path, name):
+    (tmp_path / "data/version-2").mkdir(parents=True)
+    (tmp_path / "data/version-2/log.1").write_text("transactions")
+    (tmp_path / "data/myid").write_text("1")
+    (tmp_path / "zoo.cfg").write_text(
+        f"# Written by Ansible; a change by hand is undone by the next run.\nclientPort=2181\ndataDir={tmp_path}/data\ndataLogDir={tmp_path}/data\n"
+    )
+    variables = {"zookeeper_config_directory": str(tmp_path), "zookeeper_data_dir": str(tmp_path / name)}
+    status, said = wrap({"ansible.builtin.include_role": CONFIGURE, "vars": variables})
+    refused = name == "other"
+    assert (bool(status), "The server would start with no data" in said) == (refused, refused), said
 
 
 def list_loops(tasks):

@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.typed_flags import list_bypassing_flags
 from preflight import ROOT, problems_in
 
 
@@ -36,6 +37,7 @@ def test_a_key_may_be_omitted(checked):
     [
         ("{zookeeper_options: {dataDir: /srv/zookeeper}}", "set zookeeper_data_dir instead"),
         ("{tick: 0, zookeeper_tick_time: '{{ tick }}'}", "zookeeper_tick_time"),
+        ("{jobs_from: '{{ playbook_dir }}/jobs'}", "jobs_from depends on playbook_dir"),
         ("{firewall_enabled: true}", "firewall_enabled is set in vars of import_playbook"),
         ("{zookeeper_client_port: 2182}", "zookeeper_client_port is set in vars of import_playbook"),
     ],
@@ -65,3 +67,25 @@ def test_a_real_import_is_seen(preflight, tmp_path):
     )
     said = problems_in(preflight(None, "--skip-tags", "preflight_machines", playbook=str(own)))
     assert any(line.startswith("cluster_address is set in vars of import_playbook") for line in said)
+
+
+@pytest.mark.parametrize(
+    ("variables", "refused"),
+    [
+        ({"mesos_slave_environment": {"MESOS_WORK_DIR": "/srv", "HOSTNAME": "a"}}, ["mesos_slave_work_dir"]),
+        ({"mesos_slave_observer_options": {"port": 1}}, ["mesos_slave_observer_port"]),
+        ({"mesos_slave_options": {"gc_delay": "2days"}, "mesos_slave_environment": {"MESOS_GC_DELAY": "2days"}}, []),
+    ],
+)
+def test_a_role_finds_the_flags_that_bypass_its_variables(variables, refused):
+    assert [error.split()[-2] for error in list_bypassing_flags("mesos_slave", variables)] == refused
+
+
+@pytest.mark.ansible
+def test_a_playbook_without_preflight_checks_the_options_of_its_import(preflight, tmp_path):
+    (own := tmp_path / "own.yml").write_text(
+        "- import_playbook: aurora.cluster.jobs\n  vars: {jobs_from: '{{ playbook_dir }}/jobs', jobs_onyl: shop}\n"
+    )
+    done = preflight(None, playbook=str(own))
+    assert [line.split(",")[0] for line in problems_in(done)] == ["jobs_from depends on playbook_dir"]
+    assert "did you mean jobs_only?" in done.stdout + done.stderr
