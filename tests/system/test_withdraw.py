@@ -29,12 +29,14 @@ def server(tmp_path_factory):
         server.close()
 
 
-def run_program(program, event, record, *words, environment=None):
+def run_program(program, event, record, *words, environment=None, alone=True):
     # Only these files may be visible, as on a machine.
     (beside := record.parent / event).mkdir(exist_ok=True)
     for source in (program, "roles/_common/files/election.py", "plugins/module_utils/_look/znodes.py"):
         (beside / Path(source).name).write_bytes((ROOT / source).read_bytes())
-    command = ["/usr/bin/python3", "-BES", beside / Path(program).name, event, record, *words]
+    # In its own namespace, the program does not see the schedulers of other tests.
+    alone = ["unshare", "--pid", "--fork", "--mount-proc"] if alone else []
+    command = [*alone, "/usr/bin/python3", "-BES", beside / Path(program).name, event, record, *words]
     done = subprocess.run(command, env=environment or {}, capture_output=True, text=True, check=True, timeout=120)
     assert "p@ss" not in done.stdout
     assert not done.stderr
@@ -157,13 +159,14 @@ class Schedulers:
         member = json.dumps({"serviceEndpoint": endpoint}).encode()
         self.zk.create(f"{self.path}/member_", member, ephemeral=True, sequence=True)
 
-    def crash(self, *words, **flags):
+    def crash(self, *words, recorded=True, alone=True, **flags):
         """Return what the program says, and the kinds of znodes that are left."""
         program, record = "roles/aurora_scheduler/files/withdraw_scheduler.py", self.directory / "settings.json"
-        run_program(
-            program, "started", record, *(f"-{name}={value}" for name, value in (self.flags | flags).items()), *words
-        )
-        said = run_program(program, "ended", record)
+        words = [*(f"-{name}={value}" for name, value in (self.flags | flags).items()), *words]
+        if recorded:
+            run_program(program, "started", record, *words)
+            words.append("-hostname=renamed")
+        said = run_program(program, "ended", record, *words, alone=alone)
         return said, sorted(name.rstrip("0123456789") for name in self.zk.get_children(self.path))
 
 
@@ -203,6 +206,22 @@ def test_another_leading_scheduler_keeps_its_znodes(schedulers, endpoint, flags)
 def test_a_crashed_standby_leaves_the_queue(schedulers, leader):
     schedulers.join(standby="localhost", **leader)
     assert schedulers.crash()[1] == ["leader-lock-", "member_"]
+
+
+def test_a_standby_s_lock_stays_while_another_scheduler_runs_on_the_machine(schedulers):
+    schedulers.join(standby="localhost", host="elsewhere")
+    with subprocess.Popen(["/bin/sh", "-c", "read -r line", "-serverset_path=/aurora"], stdin=subprocess.PIPE):
+        assert schedulers.crash(alone=False) == ("", ALL)
+
+
+def test_a_crashed_leader_leaves_the_lock_of_a_standby_on_its_machine(schedulers):
+    schedulers.join(standby="localhost")
+    assert schedulers.crash()[1] == ["standby-lock-"]
+
+
+def test_without_a_record_the_present_flags_count(schedulers):
+    schedulers.join()
+    assert schedulers.crash(recorded=False)[1] == ["standby-lock-"]
 
 
 def test_a_scheduler_that_listens_keeps_its_znodes(schedulers):

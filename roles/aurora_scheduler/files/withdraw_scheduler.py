@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Take an Aurora scheduler that has crashed out of the leader election: withdraw_scheduler.py started RECORD FLAG... | ended RECORD.
+"""Take an Aurora scheduler that has crashed out of the leader election: withdraw_scheduler.py started|ended RECORD FLAG...
 
 A scheduler that stops closes its ZooKeeper session. After a crash, the other schedulers would wait until that session expires.
 That also holds for a standby, because its place in the queue may come first meanwhile.
@@ -7,7 +7,9 @@ That also holds for a standby, because its place in the queue may come first mea
 
 from __future__ import annotations
 
+import contextlib
 import json
+import os
 import posixpath
 import socket
 import sys
@@ -74,11 +76,24 @@ def names_scheduler(znode: Znode, scheduler: Scheduler) -> bool:
         return False
 
 
+def is_only_scheduler() -> bool:
+    """Return whether no process of this machine has a scheduler's command line."""
+    for pid in filter(str.isdigit, os.listdir("/proc")):
+        with contextlib.suppress(OSError), open(f"/proc/{pid}/cmdline", "rb") as stream:
+            if int(pid) != os.getpid() and b"\0-serverset_path" in stream.read():
+                return False
+    return True
+
+
 def select_own(found: list[Znode], scheduler: Scheduler) -> list[Znode]:
-    """Return the znodes of the scheduler's sessions. The member comes last, so that a second attempt still finds its session."""
-    sessions = {znode.session for znode in found if names_scheduler(znode, scheduler)}
-    # A leader on another port of this machine has a lock with the same name.
-    sessions -= {znode.session for znode in found if znode.is_member and not names_scheduler(znode, scheduler)}
+    """Return the znodes of the scheduler's session. The member comes last, so that a second attempt still finds its session."""
+    leaders = {znode.session for znode in found if znode.is_member}
+    named = [znode for znode in found if names_scheduler(znode, scheduler)]
+    sessions = {znode.session for znode in named if znode.is_member}
+    # A lock names no port, so it could belong to a second scheduler on this machine.
+    standbys = {znode.session for znode in named} - leaders
+    if not sessions and len(standbys) == 1 and is_only_scheduler():
+        sessions = standbys
     return sorted((znode for znode in found if znode.session in sessions), key=lambda znode: znode.is_member)
 
 
@@ -99,8 +114,8 @@ def delete_candidate(scheduler: Scheduler) -> None:
                 print(f"The scheduler has left the leader election: deleted {znode.path}.", flush=True)
 
 
-def withdraw(record: str) -> None:
-    flags = election.read_record(record)
+def withdraw(record: str, words: list[str]) -> None:
+    flags = election.read_record(record) or read_flags(words)
     scheduler = Scheduler(*(flags.get(name, "") for name in Scheduler._fields))
     if scheduler.zk_endpoints and scheduler.hostname:
         election.withdraw("scheduler", lambda: delete_candidate(scheduler))
@@ -112,6 +127,6 @@ if __name__ == "__main__":
         if event == "started":
             election.write_record(record, read_flags(words))
         else:
-            withdraw(record)
+            withdraw(record, words)
     except OSError as error:
         sys.exit(f"Cannot keep track of the scheduler's settings: {error}")
