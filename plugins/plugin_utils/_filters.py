@@ -192,6 +192,7 @@ class FilterModule(Filters):
             "mesos_environment": settings.mesos_environment,
             "mesos_pairs": settings.mesos_pairs,
             "_omit_empty": settings.omit_empty,
+            "_escape_properties": settings.escape_properties,
             "secret_files": settings.secret_files,
             "cluster_units": summary.cluster_units,
             "_components": summary.components,

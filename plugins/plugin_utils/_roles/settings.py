@@ -45,6 +45,18 @@ def omit_empty(flags: Mapping[str, object]) -> dict[str, object]:
     return {name: value for name, value in _pairs(flags, "_omit_empty") if value != ""}
 
 
+def escape_properties(settings: Mapping[str, object]) -> dict[str, object]:
+    """The filter _escape_properties: return settings for a Java properties file, which is Latin-1 and gives a backslash a meaning."""
+
+    def escape(character: str) -> str:
+        if character.isascii():
+            return character.replace("\\", "\\\\")
+        return "\\u" + character.encode("utf-16-be").hex(" ", 2).replace(" ", "\\u")
+
+    pairs = _pairs(settings, "_escape_properties")
+    return {name: "".join(map(escape, value)) if isinstance(value, str) else value for name, value in pairs}
+
+
 def mesos_environment(flags: Mapping[str, object]) -> dict[str, str]:
     """Turn flags into the environment variables Mesos reads them from: {'work_dir': …} into {'MESOS_WORK_DIR': …}.
 
