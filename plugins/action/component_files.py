@@ -10,12 +10,16 @@ from __future__ import annotations
 from typing import Any
 
 from ansible.errors import AnsibleActionFail
+from ansible.utils.display import Display
 from ansible_collections.aurora.cluster.plugins.module_utils._look.certificates import DIRECTORY, is_certificate_file
 from ansible_collections.aurora.cluster.plugins.module_utils._new_address import names_address
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import select_looks
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.states import changed_identity
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component import Component, Files, packed
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component_action import ComponentAction
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.unplanned import (
+    list_moved_directories,
+    list_unshared_settings,
+)
 
 AUTHORITY = f"{DIRECTORY}/ca.crt"
 
@@ -46,13 +50,12 @@ def choose_files(component: Component, seen: dict[str, Any], task: dict[str, Any
     return component.to_remove(seen)  # remove the whole component
 
 
-def refuse_losses(component: Component, seen: dict[str, Any], task_vars: dict[str, Any]) -> None:
-    """Refuse to start a member without its data. A role in a user's play has no preflight and no plan that would."""
+def check_deployment(component: Component, seen: dict[str, Any], task_vars: dict[str, Any]) -> None:
     errors = list(component.about.get("errors", []))
-    if "__aurora_cluster_plan" not in task_vars and "state" in component.about:
-        directories = component.about["state"]["settings"]
-        guarded = [item for item in component.wanted()["identity"] if item["setting"] in directories]
-        errors += changed_identity({**seen, "wanted": {"identity": guarded}}, running=True, operation="")[0]
+    if "__aurora_cluster_plan" not in task_vars:
+        errors += list_moved_directories(component, seen)
+        for warning in list_unshared_settings(component.about["component"], task_vars):
+            Display().warning(warning)
     if errors:
         raise AnsibleActionFail(f"{task_vars['inventory_hostname']}: {' '.join(errors)}")
 
@@ -70,7 +73,7 @@ class ActionModule(ComponentAction):
         if look.get("failed"):
             return look
         if options.get("state") != "absent":
-            refuse_losses(component, look["ansible_facts"][fact], task_vars)
+            check_deployment(component, look["ansible_facts"][fact], task_vars)
         chosen = choose_files(component, look["ansible_facts"][fact], options)
         if chosen is None:
             return {"changed": False, "written": []}

@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import sys
 from pathlib import Path
 
@@ -44,12 +45,13 @@ def wrap(tmp_path):
 
 @pytest.mark.ansible
 @pytest.mark.system
-def test_the_user_s_file_and_omit_mean_what_they_mean_elsewhere(wrap):
+def test_a_role_takes_the_user_s_files_and_omit_and_warns_of_a_port_that_others_miss(wrap):
     variables = {
         "zookeeper_files": {
             "/etc/mine.properties": {"src": "log4j.properties", "mode": "0644"},
             "/etc/also.properties": {"content": "also {{ lookup('file', 'log4j.properties') }}", "mode": "0644"},
         },
+        "zookeeper_client_port": 2182,
         "zookeeper_options": {"maxClientCnxns": "{{ limit | default(omit) }}"},
     }
     status, said = wrap({"ansible.builtin.include_role": CONFIGURE, "vars": variables})
@@ -58,6 +60,7 @@ def test_the_user_s_file_and_omit_mean_what_they_mean_elsewhere(wrap):
     assert "+also mine=yes\n" in said
     assert "+log4j.rootLogger" in said
     assert "+maxClientCnxns=0\n" in said
+    assert re.findall(r"(\w+) is set for this role", said) == ["zookeeper_client_port"]
 
 
 @pytest.mark.ansible
