@@ -63,3 +63,22 @@ def test_installed_client_starts_once_from_byte_code(tmp_path):
     (root / "usr/share/doc/aurora-tools/copyright").write_text("changed")
     verified = subprocess.run([*dpkg, "--verify"], env=environment, capture_output=True, text=True, check=False).stdout
     assert (".pex" in verified, "copyright" in verified) == (False, True)
+
+
+def test_a_running_observer_keeps_its_pages_when_its_program_is_replaced(root, tmp_path):
+    (program := tmp_path / "observer.pex").write_bytes((root / "usr/sbin/thermos_observer").read_bytes())
+    code = f"""
+from aurora.common import web
+pages = web.templates("aurora.observer")
+open({str(program)!r}, "wb").close()
+print(*(pages.get_template(name).name for name in ("task.html", "base.html")))
+"""
+    done = subprocess.run(
+        ["/usr/bin/python3", "-c", code],
+        env={"PYTHONPATH": program},
+        cwd=tmp_path,
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    assert done.stdout == "task.html base.html\n", done.stderr

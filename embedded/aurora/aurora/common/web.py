@@ -4,6 +4,7 @@
 import contextlib
 import functools
 import http.server
+import importlib.resources
 import json
 import logging
 import re
@@ -20,8 +21,11 @@ PATIENCE = 5  # seconds for whoever sends more
 
 def templates(package):
     """The pages of a program, and what the pages of all have in common."""
-    loader = jinja2.ChoiceLoader([jinja2.PackageLoader(package), jinja2.PackageLoader(__package__)])
-    found = jinja2.Environment(autoescape=True, loader=loader)
+    sources = {}  # read now, because an upgrade replaces the archive under the running program
+    for name in (__package__, package):
+        for file in (importlib.resources.files(name) / "templates").iterdir():
+            sources[file.name] = file.read_text(encoding="utf-8")
+    found = jinja2.Environment(autoescape=True, loader=jinja2.DictLoader(sources))
     found.filters["urlencode"] = functools.partial(urllib.parse.quote, errors="surrogateescape")  # as names of files
     found.filters["time"] = lambda seconds: time.strftime("%F %T", time.gmtime(seconds)) if seconds else ""
     return found
