@@ -258,6 +258,15 @@ def test_following_fetches_history_only_where_a_task_has_changed(world, sent):
     }
 
 
+def test_following_fetches_no_history_of_running_instances_during_an_update(world, sent, monkeypatch):
+    job = open_logs(follow=True)
+    monkeypatch.setattr(job, "fetch_update", lambda: [{"state": {"status": "ROLL_FORWARD_PAUSED"}}])
+    known = {*job.tasks}
+    sent.clear()
+    job.refresh()
+    assert (len(sent), {*job.tasks}) == (100, known)
+
+
 def test_following_sees_an_instance_that_an_update_added_and_removed_between_two_looks(run, world):
     ok(run("job", "create", "--wait-until=RUNNING", KEY, "jobs.aurora"))
     job = open_logs(follow=True)

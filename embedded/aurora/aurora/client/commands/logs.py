@@ -181,12 +181,16 @@ class Job:
         names = [task["ancestorId"] for task in tasks if task.get("ancestorId")]
         return self.command.tasks(taskIds=names) if names else []  # none would mean all
 
+    def list_absent(self, active: set[int]) -> set[int]:
+        """Return the wanted instances that could exist and have no active task. A query cannot exclude instances."""
+        return {*(self.command.instances or range(max(active) + 1 + MOST_ADDED))} - active
+
     def fetch_removed(self, active: set[int]) -> set[int]:
         """Return the instances without an active task that --previous may show."""
+        absent = self.list_absent(active)
         if self.command.instances:
-            return {*self.command.instances} - active
-        absent = sorted({*range(max(active) + 1 + MOST_ADDED)} - active)  # a query cannot exclude instances
-        return {*map(instance_of, self.command.tasks(instanceIds=absent, statuses=["FAILED"]))}
+            return absent
+        return {*map(instance_of, self.command.tasks(instanceIds=sorted(absent), statuses=["FAILED"]))}
 
     def fetch_previous(self) -> list[Task]:
         """Return the tasks that find_previous needs. A task of an update names no ancestor, so only the instance's history has its predecessor."""
@@ -212,12 +216,14 @@ class Job:
         was = {(instance_of(task), name) for name, task in self.tasks.items() if task["status"] not in TERMINAL}
         changed = {instance for instance, _name in was ^ {(instance_of(task), id_of(task)) for task in active}}
         is_new_run = changed and not any(map(is_service, active))
-        # An update or a cron schedule can start an instance that has ended again by the next look.
-        if is_updating or before != self.update or is_new_run or not active:
+        # A cron schedule or an update can start an instance that has ended again by the next look.
+        if is_new_run or not active:
             self.keep(self.fetch_all())
-        else:
-            ended = [task for task in self.tasks.values() if task["status"] in TERMINAL]
-            self.keep(self.fetch_again(ended + active, changed))
+            return
+        if is_updating or before != self.update:
+            changed |= self.list_absent({*map(instance_of, active)})
+        ended = [task for task in self.tasks.values() if task["status"] in TERMINAL]
+        self.keep(self.fetch_again(ended + active, changed))
 
     def fail(self, instance: int, error: Exit) -> None:
         self.note(instance, str(error))
