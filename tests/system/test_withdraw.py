@@ -130,6 +130,14 @@ def test_a_server_that_is_down_is_skipped(election):
     assert not election.zk.exists(own)
 
 
+def test_servers_that_hang_do_not_use_up_the_time(election):
+    own = election.join()
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        hanging = f"127.0.0.1:{silent.getsockname()[1]}," * 3
+        said = election.run(MESOS_ZK=f"zk://{hanging}{election.servers}{election.path}")
+    assert said == f"The master has left the leader election: deleted {own}.\n"
+
+
 def test_it_gives_up_on_a_silent_zookeeper(election):
     with socket.create_server(("127.0.0.1", 0)) as silent:
         said = election.run(MESOS_ZK=f"zk://{LOGIN}@127.0.0.1:{silent.getsockname()[1]}/mesos")

@@ -16,8 +16,8 @@ from collections.abc import Callable, Mapping
 
 import znodes  # plugins/module_utils/_look/znodes.py, which the role puts beside this file
 
-# Seconds: for one answer of ZooKeeper, between two attempts, and for everything.
-ANSWER, PAUSE, LIMIT = 1.5, 0.2, 4
+# Seconds: for one answer of ZooKeeper, between two attempts, until the next server is asked too, and for everything.
+ANSWER, PAUSE, HEAD_START, LIMIT = 1.5, 0.2, 0.5, 4
 
 
 def write_record(path: str, settings: Mapping[str, str]) -> None:
@@ -53,31 +53,36 @@ def is_free(ip: str, port: int) -> bool:
     return True
 
 
-def keep_trying(delete_znodes: Callable[[], None], problems: list[str]) -> None:
-    """Try until ZooKeeper answers, because it may be electing its own leader."""
-    while True:
+def keep_trying(delete_znodes: Callable[[str], None], server: str, problems: list[str], done: threading.Event) -> None:
+    """Try until a server answers, because ZooKeeper may be electing its own leader."""
+    while not done.is_set():
         try:
-            delete_znodes()
+            delete_znodes(server)
+            problem = ""
         except znodes.ZooKeeperError as error:
-            problems.append(str(error))
-            return
+            problem = str(error)
         except ValueError:  # its text could contain a part of the password
-            problems.append("cannot parse the address of ZooKeeper, or its answer")
-            return
+            problem = "cannot parse the address of ZooKeeper, or its answer"
         except OSError as error:
-            problems.append(str(error))
+            if not done.is_set():
+                problems.append(str(error))
             time.sleep(PAUSE)
-        else:
-            problems.clear()
-            return
+            continue
+        problems.append(problem)
+        done.set()
 
 
-def withdraw(daemon: str, delete_znodes: Callable[[], None]) -> None:
-    """Run a function that deletes a daemon's znodes. If it has not succeeded within the limit, say why."""
-    problems = ["ZooKeeper does not answer"]
-    # A thread, because no timeout of a socket limits the lookup of a name.
-    worker = threading.Thread(target=keep_trying, args=(delete_znodes, problems), daemon=True)
-    worker.start()
-    worker.join(LIMIT)
-    for problem in problems[-1:]:
-        print(f"The {daemon} stays in the leader election until its ZooKeeper session expires: {problem}.", flush=True)
+def withdraw(daemon: str, servers: str, delete_znodes: Callable[[str], None]) -> None:
+    """Run a function that deletes a daemon's znodes, with the first of the servers that answers. If none has within the limit, say why."""
+    problems, done, deadline = ["ZooKeeper does not answer"], threading.Event(), time.monotonic() + LIMIT
+    # A thread for each server, because no timeout of a socket limits the lookup of a name.
+    for server in servers.split(","):
+        threading.Thread(target=keep_trying, args=(delete_znodes, server, problems, done), daemon=True).start()
+        if done.wait(HEAD_START):
+            break
+    done.wait(deadline - time.monotonic())
+    if "" not in problems:
+        print(
+            f"The {daemon} stays in the leader election until its ZooKeeper session expires: {problems[-1]}.",
+            flush=True,
+        )

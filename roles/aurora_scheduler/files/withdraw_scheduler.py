@@ -97,11 +97,11 @@ def select_own(found: list[Znode], scheduler: Scheduler) -> list[Znode]:
     return sorted((znode for znode in found if znode.session in sessions), key=lambda znode: znode.is_member)
 
 
-def delete_candidate(scheduler: Scheduler) -> None:
+def delete_candidate(scheduler: Scheduler, server: str) -> None:
     """Delete the scheduler's znodes. They are listed before the port is checked, so a scheduler that starts meanwhile keeps its znodes."""
     path = posixpath.join("/", scheduler.zk_chroot_path.strip("/"), scheduler.serverset_path.strip("/"))
     logins = (scheduler.zk_digest_credentials,) if scheduler.zk_digest_credentials else ()
-    with znodes.connect(scheduler.zk_endpoints, logins, election.ANSWER) as session, znodes.unless_gone():
+    with znodes.connect(server, logins, election.ANSWER) as session, znodes.unless_gone():
         found = []
         for node in [posixpath.join(path, name) for name in session.children(path)]:
             with znodes.unless_gone():
@@ -118,7 +118,7 @@ def withdraw(record: str, words: list[str]) -> None:
     flags = election.read_record(record) or read_flags(words)
     scheduler = Scheduler(*(flags.get(name, "") for name in Scheduler._fields))
     if scheduler.zk_endpoints and scheduler.hostname:
-        election.withdraw("scheduler", lambda: delete_candidate(scheduler))
+        election.withdraw("scheduler", scheduler.zk_endpoints, lambda server: delete_candidate(scheduler, server))
 
 
 if __name__ == "__main__":

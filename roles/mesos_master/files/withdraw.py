@@ -52,12 +52,17 @@ def is_left_by(master: Master, content: str) -> bool:
         return False
 
 
-def delete_candidates(master: Master) -> None:
-    """Delete the master's znodes. ZooKeeper never reuses their names, so a master that starts meanwhile keeps its znode."""
-    authority, _slash, path = master.zk[len("zk://") :].partition("/")
+def split_address(zk: str) -> tuple[str, str, str]:
+    """Return the login, the servers and the path of zk://login@servers/path."""
+    authority, _slash, path = zk[len("zk://") :].partition("/")
     login, _at, servers = authority.rpartition("@")
-    path = "/" + path.strip("/")
-    with znodes.connect(servers, (login,) if login else (), election.ANSWER) as session, znodes.unless_gone():
+    return login, servers, "/" + path.strip("/")
+
+
+def delete_candidates(master: Master, server: str) -> None:
+    """Delete the master's znodes. ZooKeeper never reuses their names, so a master that starts meanwhile keeps its znode."""
+    login, _servers, path = split_address(master.zk)
+    with znodes.connect(server, (login,) if login else (), election.ANSWER) as session, znodes.unless_gone():
         for node in [posixpath.join(path, name) for name in session.children(path) if name.startswith("json.info_")]:
             with znodes.unless_gone():
                 if is_left_by(master, session.read(node)):
@@ -69,7 +74,8 @@ def withdraw(record: str) -> None:
     flags = election.read_record(record) or read_flags()
     master = Master(*(flags.get(name, "") for name in Master._fields))
     if master.zk.startswith("zk://"):
-        election.withdraw("master", lambda: delete_candidates(master))
+        _login, servers, _path = split_address(master.zk)
+        election.withdraw("master", servers, lambda server: delete_candidates(master, server))
 
 
 if __name__ == "__main__":
