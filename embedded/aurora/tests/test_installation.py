@@ -65,8 +65,8 @@ def test_installed_client_starts_once_from_byte_code(tmp_path):
     assert (".pex" in verified, "copyright" in verified) == (False, True)
 
 
-def test_a_running_observer_keeps_its_pages_when_its_program_is_replaced(root, tmp_path):
-    (program := tmp_path / "observer.pex").write_bytes((root / "usr/sbin/thermos_observer").read_bytes())
+def test_a_running_observer_keeps_its_pages_when_its_program_is_replaced(installed, tmp_path):
+    (program := tmp_path / "observer.pex").write_bytes((installed / "usr/sbin/thermos_observer").read_bytes())
     code = f"""
 from aurora.common import web
 pages = web.templates("aurora.observer")
