@@ -11,7 +11,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look import format
 
 # Matches a secret's name up to the separator before its value (in JSON also "key": "password"), or the user and password of a URL.
 SECRET = re.compile(
-    r"(?:credential|passw|passphrase|secret|token|(?:api|access|private)_?key)[\w.-]*\\*[\"']?\s*[=:,]|://[^/]*@",
+    r"(?:credential|passw|passphrase|secret|superDigest|token|(?:api|access|private)_?key)[\w.-]*\\*[\"']?\s*[=:,]|://[^/]*@",
     re.IGNORECASE,
 )
 # A value that is only the path of a secret.
