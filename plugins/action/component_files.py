@@ -17,9 +17,11 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks im
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component import Component, Files, packed
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component_action import ComponentAction
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.unplanned import (
+    list_bad_values,
     list_moved_directories,
     list_unshared_settings,
 )
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.variables import RoleVariables
 
 AUTHORITY = f"{DIRECTORY}/ca.crt"
 
@@ -50,14 +52,9 @@ def choose_files(component: Component, seen: dict[str, Any], task: dict[str, Any
     return component.to_remove(seen)  # remove the whole component
 
 
-def check_deployment(component: Component, seen: dict[str, Any], task_vars: dict[str, Any]) -> None:
-    errors = list(component.about.get("errors", []))
-    if "__aurora_cluster_plan" not in task_vars:
-        errors += list_moved_directories(component, seen)
-        for warning in list_unshared_settings(component.about["component"], task_vars):
-            Display().warning(warning)
+def refuse(errors: list[str], task_vars: dict[str, Any]) -> None:
     if errors:
-        raise AnsibleActionFail(f"{task_vars['inventory_hostname']}: {' '.join(errors)}")
+        raise AnsibleActionFail(f"{task_vars['inventory_hostname']}: {'; '.join(errors)}")
 
 
 class ActionModule(ComponentAction):
@@ -65,6 +62,12 @@ class ActionModule(ComponentAction):
         super().run(tmp, task_vars)
         self.deprecate("about", "machine")
         task_vars = task_vars or {}
+        deploys = self._task.args.get("state") != "absent"
+        is_unplanned = deploys and "__aurora_cluster_plan" not in task_vars
+        if is_unplanned and (role := self._task.args.get("role")):
+            refuse(list_bad_values(role, task_vars, RoleVariables(role, task_vars, self._templar)), task_vars)
+            for warning in list_unshared_settings(role, task_vars):
+                Display().warning(warning)
         component, options = self.build_component(self._task.args, task_vars)
         if component is None:
             return self._execute_module("aurora.cluster.component_files", options, task_vars=task_vars)
@@ -72,9 +75,12 @@ class ActionModule(ComponentAction):
         look = self.find_look(component, fact, options, task_vars)
         if look.get("failed"):
             return look
-        if options.get("state") != "absent":
-            check_deployment(component, look["ansible_facts"][fact], task_vars)
-        chosen = choose_files(component, look["ansible_facts"][fact], options)
+        seen = look["ansible_facts"][fact]
+        if deploys:
+            refuse(component.about.get("errors", []), task_vars)
+        if is_unplanned:
+            refuse([*seen["problems"], *list_moved_directories(component, seen)], task_vars)
+        chosen = choose_files(component, seen, options)
         if chosen is None:
             return {"changed": False, "written": []}
         result = self._execute_module("aurora.cluster.component_files", {**chosen, **options}, task_vars=task_vars)

@@ -48,6 +48,14 @@ def lost_settings(component: str, wrapper: Mapping[str, Mapping[str, Any]], fore
     )
 
 
+def list_replaced_settings(about: Mapping[str, Any]) -> list[str]:
+    """Return an error if a user's file would replace the settings file, which has the data directory and the security settings."""
+    path, role = about.get("settings", {}).get("path"), about["component"]
+    if not any(path in (daemon.get("user_files") or {}) for daemon in about.get("daemons", [])):
+        return []
+    return [f"{role}_files must not replace {path}, which the role writes: put the settings into {role}_options"]
+
+
 def find_blockers(about: Mapping[str, Any], seen: Mapping[str, Any]) -> list[str]:
     """Return an error for each thing on the machine that the role's description of a component does not allow."""
     found = list(about.get("errors", []))

@@ -72,6 +72,8 @@ def daemon_files(daemon: Mapping[str, Any], mark: str, read: Callable[[str], str
     files = dict(daemon.get("files") or {})
     for path, file in (daemon.get("user_files") or {}).items():
         mode = file.get("mode", "0640")
+        if isinstance(mode, int):  # 0640 without quotes
+            mode = f"{mode:04o}"
         files[path] = {
             "content": file["content"] if "content" in file else read(file["src"]),
             "owner": file.get("owner", "root"),

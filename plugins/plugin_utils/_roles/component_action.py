@@ -15,6 +15,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.typed_fl
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.blockers import (
     find_blockers,
     find_untimely_certificates,
+    list_replaced_settings,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component import Component, Files
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.description import expand_description, expand_files
@@ -40,7 +41,7 @@ class ComponentAction(Action):
         """Return the options about, machine and others as the component's role has them; UndefinedError or AnsibleError where one has no value."""
         about = "_common_about" if "_common_about" in variables else f"__{component}_about"
         description = expand_description(variables[about], variables.lookup)
-        if errors := list_bypassing_flags(component, variables):
+        if errors := list_bypassing_flags(component, variables) + list_replaced_settings(description):
             description["errors"] = errors
         return {
             "about": description,

@@ -4,15 +4,41 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any
 
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import READ_BY_OTHERS
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import READ_BY_OTHERS, plain_variables
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import find_problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import read_role_files
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import load_roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.written import spelling
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.states import changed_identity
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component import Component
 
 FROM_INVENTORY = {*READ_BY_OTHERS, "cluster_balancer_routes", "cluster_balancer_certificates"}
+
+
+def _find_decimal_modes(name: str, files: Mapping[str, Any]) -> Iterator[str]:
+    for path, file in files.items():
+        mode = file.get("mode") if isinstance(file, Mapping) else None
+        if isinstance(mode, int) and not (spelling(mode) or "").startswith("0"):
+            yield f'{name}: the mode of {path} must be an octal number in quotes, such as "0640"'
+
+
+def list_bad_values(role: str, task_vars: Mapping[str, Any], variables: Mapping[str, Any]) -> list[str]:
+    """Return what preflight would say of the values that the user gives a role. `variables` evaluates them."""
+    known, defaults = load_roles(), read_role_files(role, "defaults")
+    # Preflight refuses all of Mesos' flags in the environment. A single role has always taken the harmless ones.
+    names = [name for name in defaults if name in known.options and not name.endswith("_environment")]
+    given = [name for name in names if name in task_vars and task_vars[name] != defaults[name]]
+    errors = []
+    for name, value in plain_variables(variables, given).items():
+        if not isinstance(value, Unresolved):
+            errors += find_problems(name, value, known)
+        if name.endswith("_files") and isinstance(value, Mapping):
+            errors += _find_decimal_modes(name, value)
+    return errors
 
 
 def list_moved_directories(component: Component, seen: Mapping[str, Any]) -> list[str]:

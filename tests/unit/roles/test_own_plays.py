@@ -11,6 +11,8 @@ from pathlib import Path
 
 import pytest
 import yaml
+from ansible.errors import AnsibleError
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import list_zookeeper_servers
 from run_ansible import run_ansible
 
 ROOT = Path(__file__).parents[3]
@@ -88,6 +90,34 @@ def test_a_server_keeps_its_data_directory(wrap, tmp_path, name):
     status, said = wrap({"ansible.builtin.include_role": CONFIGURE, "vars": variables})
     refused = name == "other"
     assert (bool(status), "The server would start with no data" in said) == (refused, refused), said
+
+
+@pytest.mark.ansible
+@pytest.mark.system
+@pytest.mark.parametrize(
+    ("variables", "error"),
+    [
+        ({"zookeeper_files": {"/etc/key": {"content": "a", "mode": 660}}}, "the mode of /etc/key must be an octal"),
+        ({"zookeeper_files": {"/etc/zookeeper/cluster/zoo.cfg": {"content": "a=b"}}}, "must not replace"),
+        ({"zookeeper_options": "{{ {'snapCount': 5000} }} "}, "zookeeper_options"),
+    ],
+)
+def test_a_value_that_would_be_read_wrongly_is_refused(wrap, variables, error):
+    status, said = wrap({"ansible.builtin.include_role": CONFIGURE, "vars": variables})
+    assert (status, "changed=0" in said, error in said, "holds_secret" in said) == (2, True, True, False), said
+
+
+def test_two_servers_with_one_id_are_refused():
+    with pytest.raises(AnsibleError, match="a and b both have zookeeper_id 1"):
+        list_zookeeper_servers({"a": {}, "b": {}}, {"zookeeper": ["a", "b"]})
+
+
+@pytest.mark.ansible
+@pytest.mark.system
+def test_the_diff_hides_the_digest_of_the_administrator_s_password(wrap, tmp_path):
+    variables = {"aurora_cluster_security": "authentication", "aurora_cluster_secrets_directory": f"{tmp_path}/secrets"}
+    status, said = wrap({"ansible.builtin.include_role": CONFIGURE, "vars": variables})
+    assert (status, re.findall(r"\+DigestAuthenticationProvider.superDigest=(.*)", said)) == (0, ["(secret)"]), said
 
 
 def list_loops(tasks):
