@@ -12,7 +12,7 @@ import pytest
 import test_commands
 import test_observer
 from aurora.client.commands import command, logs
-from aurora.observer import access, index, observer, records, usage
+from aurora.observer import access, frameworks, index, observer, records, usage
 from aurora.scheduler import calls, tasks
 from test_commands import JOB, KEY, ok
 from test_observer import PROCESS, run_of, write_ours, write_upstream
@@ -27,9 +27,9 @@ def note_calls(monkeypatch, owner, name):
     """Return the list that gets the first argument of each call."""
     noted, function = [], getattr(owner, name)
 
-    def call(*arguments):
+    def call(*arguments, **options):
         noted.append(arguments[:1])
-        return function(*arguments)
+        return function(*arguments, **options)
 
     monkeypatch.setattr(owner, name, call)
     return noted
@@ -79,6 +79,23 @@ def test_observer_reads_only_what_it_shows(ask, tmp_path, monkeypatch, path, sho
     ask(path)
     assert len(read) == shown
     assert not [place for places in listed for place in places if str(place[0]).endswith("/executors")]
+
+
+def test_other_frameworks_are_not_read_for_each_request(ask, tmp_path, monkeypatch):
+    write_ours(tmp_path, "now", state="RUNNING")
+    for number in range(30):
+        (tmp_path / f"slaves/s/frameworks/spark{number}/executors/0").mkdir(parents=True)
+    monkeypatch.setattr(frameworks, "LEFT_OUT", 3600)
+    assert ask("/j/task_id_count")["all"] == 1
+    listed = [note_calls(monkeypatch, os, name) for name in ("listdir", "scandir", "stat")]
+    assert ask("/j/task_id_count")["all"] == 1
+    assert ask("/j/processes/now")
+    assert not [place for places in listed for place in places if "/spark" in str(place[0])]
+    shutil.copytree(
+        tmp_path / EXECUTORS, tmp_path / "slaves/s/frameworks/spark7/executors", symlinks=True, dirs_exist_ok=True
+    )
+    monkeypatch.setattr(frameworks, "LEFT_OUT", 0)
+    assert ask("/j/task_id_count")["all"] == 2
 
 
 def test_lists_follow_tasks_from_their_start_to_their_removal(tmp_path, monkeypatch):

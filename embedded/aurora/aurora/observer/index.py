@@ -16,6 +16,7 @@ from typing import NamedTuple
 from . import records
 from .access import Owner, Viewer, find_owner
 from .described import SETS
+from .frameworks import PREFIX, list_directories
 from .records import Record
 
 # Seconds after its last sign of life in which a task is read again that seems lost, or that has no readable checkpoint.
@@ -75,7 +76,7 @@ class Index:
         for executor in (f"{directory}/{name}" for name in known - names):
             self.remove(executor)
             self.watched.pop(executor, None)
-        for executor in (f"{directory}/{name}" for name in names - known if name.startswith(records.PREFIX)):
+        for executor in (f"{directory}/{name}" for name in names - known if name.startswith(PREFIX)):
             self.watched[executor] = read_change_time(executor)
         self.listed[directory] = changed if is_settled else None, names
         if not names:
@@ -99,7 +100,7 @@ class Index:
     def refresh(self) -> list[Record]:
         """Catch up with the disk, and return the running tasks."""
         with self.lock:
-            for directory in {*records.list_directories(self.root), *self.listed}:
+            for directory in {*list_directories(self.root), *self.listed}:
                 self.list_directory(directory)
             found = [self.read_again(executor) for executor in [*self.watched]]
         return [task for task in found if task and task["state"] == "RUNNING"]

@@ -14,6 +14,7 @@ from typing import Any
 
 from ..protocol import wire
 from .files import open_below
+from .frameworks import PREFIX, list_directories
 
 log = logging.getLogger("records")
 Record = dict[str, Any]
@@ -21,7 +22,6 @@ Record = dict[str, Any]
 CHECKPOINT = {"taskId", "state", "user", "started", "processes"}  # what one has at least
 TOUCHED = 60  # seconds after which a running task of Aurora's executor has been left alone; it says so every 15
 LIMIT = 64 * 1024 * 1024  # bytes of a file that are read
-PREFIX = "thermos-"  # of an executor's id, before the task's
 ENDED = ("SUCCESS", "FAILED", "KILLED", "LOST")
 
 
@@ -113,12 +113,6 @@ def follow(process: Record, status: Record) -> None:
     names = {"start_time": "started", "stop_time": "ended", "return_code": "code", "pid": "pid"}
     process["runs"][-1] |= {"state": state, **{ours: status[name] for name, ours in names.items() if name in status}}
     process["code"] = process["runs"][-1]["code"]
-
-
-def list_directories(root: str | Path) -> list[Path]:
-    """Return the directories in which Mesos makes one directory for each executor."""
-    agents = [agent for agent in Path(root).glob("slaves/*") if agent.name != "latest"]  # a link to one of the others
-    return [directory for agent in agents for directory in agent.glob("frameworks/*/executors")]
 
 
 def read_executor(executor: str | Path) -> tuple[Path, Record] | None:
