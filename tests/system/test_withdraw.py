@@ -106,6 +106,12 @@ def test_an_advertised_address_counts(election, prefix):
     assert (bool(election.zk.exists(own)), bool(election.zk.exists(other))) == (False, True)
 
 
+def test_a_master_without_a_host_name_is_known_by_its_address(election):
+    own, other = election.join(hostname="127.0.0.1"), election.join(hostname=ELSEWHERE, ip=ELSEWHERE)
+    election.run(MESOS_HOSTNAME="")
+    assert (bool(election.zk.exists(own)), bool(election.zk.exists(other))) == (False, True)
+
+
 def test_the_settings_of_the_start_count(election, tmp_path):
     own = election.join()
     election.close()
@@ -219,7 +225,21 @@ def test_a_crashed_standby_leaves_the_queue(schedulers, leader):
 def test_a_standby_s_lock_stays_while_another_scheduler_runs_on_the_machine(schedulers):
     schedulers.join(standby="localhost", host="elsewhere")
     with subprocess.Popen(["/bin/sh", "-c", "read -r line", "-serverset_path=/aurora"], stdin=subprocess.PIPE):
-        assert schedulers.crash(alone=False) == ("", ALL)
+        said, left = schedulers.crash(alone=False)
+    assert ("a second scheduler may run here" in said, left) == (True, ALL)
+
+
+def test_hidden_processes_are_not_taken_for_absent():
+    """In a namespace of its own, root's shell is process 1, and the user nobody cannot see it."""
+    program = (ROOT / "roles/aurora_scheduler/files/withdraw_scheduler.py").read_text().partition("if __name__")[0]
+    code = f"import sys\nsys.modules.update(election=sys, znodes=sys)\nexec({program!r})\nprint(is_only_scheduler())"
+    nobody = 'setpriv --reuid=65534 --regid=65534 --clear-groups /usr/bin/python3 -c "$0"'
+    script = f"{nobody}; mount -o remount,hidepid=2 /proc; {nobody}; true"
+    command = ["unshare", "--pid", "--fork", "--mount-proc", "sh", "-c", script, code]
+    assert subprocess.run(command, cwd="/", capture_output=True, text=True, check=True).stdout.split() == [
+        "True",
+        "False",
+    ]
 
 
 def test_a_crashed_leader_leaves_the_lock_of_a_standby_on_its_machine(schedulers):

@@ -77,7 +77,9 @@ def names_scheduler(znode: Znode, scheduler: Scheduler) -> bool:
 
 
 def is_only_scheduler() -> bool:
-    """Return whether no process of this machine has a scheduler's command line."""
+    """Return whether no process of this machine has a scheduler's command line. If /proc hides other users' processes, the answer is no."""
+    if not os.access("/proc/1/cmdline", os.R_OK):
+        return False
     for pid in filter(str.isdigit, os.listdir("/proc")):
         with contextlib.suppress(OSError), open(f"/proc/{pid}/cmdline", "rb") as stream:
             if int(pid) != os.getpid() and b"\0-serverset_path" in stream.read():
@@ -92,8 +94,13 @@ def select_own(found: list[Znode], scheduler: Scheduler) -> list[Znode]:
     sessions = {znode.session for znode in named if znode.is_member}
     # A lock names no port, so it could belong to a second scheduler on this machine.
     standbys = {znode.session for znode in named} - leaders
-    if not sessions and len(standbys) == 1 and is_only_scheduler():
-        sessions = standbys
+    if standbys and not sessions:
+        if len(standbys) == 1 and is_only_scheduler():
+            sessions = standbys
+        else:
+            print(
+                "A lock with this host name stays in the election, because a second scheduler may run here.", flush=True
+            )
     return sorted((znode for znode in found if znode.session in sessions), key=lambda znode: znode.is_member)
 
 
@@ -107,8 +114,7 @@ def delete_candidate(scheduler: Scheduler, server: str) -> None:
             with znodes.unless_gone():
                 if owner := session.read_owner(node):
                     found.append(Znode(node, owner, session.read(node)))
-        own = select_own(found, scheduler)
-        for znode in own if own and has_ended(scheduler) else ():
+        for znode in select_own(found, scheduler) if has_ended(scheduler) else ():
             with znodes.unless_gone():
                 session.delete(znode.path)
                 print(f"The scheduler has left the leader election: deleted {znode.path}.", flush=True)

@@ -43,7 +43,8 @@ def is_left_by(master: Master, content: str) -> bool:
     """Return whether a candidate's znode describes this master, and the master's port is free. In doubt, the answer is no."""
     try:
         address = json.loads(content)["address"]
-        if (address["hostname"], address["port"]) != (master.hostname, int(master.advertise_port or master.port)):
+        hostname = master.hostname or address["hostname"]  # without the flag, Mesos chooses the name
+        if (address["hostname"], address["port"]) != (hostname, int(master.advertise_port or master.port)):
             return False
         if master.advertise_ip:
             return address["ip"] == master.advertise_ip and election.is_free("", int(master.port))
