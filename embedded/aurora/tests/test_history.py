@@ -275,13 +275,17 @@ def test_following_fetches_history_only_where_a_task_has_changed(world, sent):
     }
 
 
-def test_following_fetches_no_history_of_running_instances_during_an_update(world, sent, monkeypatch):
+@pytest.mark.parametrize("running", [100, 10, 0])
+def test_following_fetches_no_history_while_an_update_is_paused(world, sent, monkeypatch, running):
+    if removed := [*range(running, 100)]:
+        world.scheduler.stop_tasks(JOB, removed, "KILLING")
+        report(world.scheduler, "TASK_KILLED", "KILLING")
+    monkeypatch.setattr(logs.Job, "fetch_update", lambda _job: [{"state": {"status": "ROLL_FORWARD_PAUSED"}}])
     job = open_logs(follow=True)
-    monkeypatch.setattr(job, "fetch_update", lambda: [{"state": {"status": "ROLL_FORWARD_PAUSED"}}])
     known = {*job.tasks}
     sent.clear()
     job.refresh()
-    assert (len(sent), {*job.tasks}) == (100, known)
+    assert (len(sent), {*job.tasks}) == (running, known)
 
 
 def test_following_sees_an_instance_that_an_update_added_and_removed_between_two_looks(run, world):

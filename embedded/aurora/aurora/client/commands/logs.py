@@ -217,10 +217,10 @@ class Job:
         changed = {instance for instance, _name in was ^ {(instance_of(task), id_of(task)) for task in active}}
         is_new_run = changed and not any(map(is_service, active))
         # A cron schedule or an update can start an instance that has ended again by the next look.
-        if is_new_run or not active:
+        if is_new_run or not (active or (is_updating and before == self.update)):
             self.keep(self.fetch_all())
             return
-        if is_updating or before != self.update:
+        if before != self.update:  # an update removes such an instance only when it rolls back
             changed |= self.list_absent({*map(instance_of, active)})
         ended = [task for task in self.tasks.values() if task["status"] in TERMINAL]
         self.keep(self.fetch_again(ended + active, changed))
