@@ -184,6 +184,7 @@ class Schedulers:
         return said, sorted(name.rstrip("0123456789") for name in self.zk.get_children(self.path))
 
 
+SECOND_SCHEDULER = ["/bin/sh", "-c", "read -r line", "-serverset_path=/aurora"]
 ALL = ["leader-lock-", "member_", "standby-lock-"]
 
 
@@ -224,7 +225,7 @@ def test_a_crashed_standby_leaves_the_queue(schedulers, leader):
 
 def test_a_standby_s_lock_stays_while_another_scheduler_runs_on_the_machine(schedulers):
     schedulers.join(standby="localhost", host="elsewhere")
-    with subprocess.Popen(["/bin/sh", "-c", "read -r line", "-serverset_path=/aurora"], stdin=subprocess.PIPE):
+    with subprocess.Popen(SECOND_SCHEDULER, stdin=subprocess.PIPE):
         said, left = schedulers.crash(alone=False)
     assert ("a second scheduler may run here" in said, left) == (True, ALL)
 
@@ -244,7 +245,13 @@ def test_hidden_processes_are_not_taken_for_absent():
 
 def test_a_crashed_leader_leaves_the_lock_of_a_standby_on_its_machine(schedulers):
     schedulers.join(standby="localhost")
-    assert schedulers.crash()[1] == ["standby-lock-"]
+    with subprocess.Popen(SECOND_SCHEDULER, stdin=subprocess.PIPE):
+        assert schedulers.crash(alone=False)[1] == ["standby-lock-"]
+
+
+def test_the_lock_of_an_earlier_crash_goes_too(schedulers):
+    schedulers.join(standby="localhost")
+    assert schedulers.crash()[1] == []
 
 
 def test_without_a_record_the_present_flags_count(schedulers):

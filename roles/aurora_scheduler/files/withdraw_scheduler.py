@@ -88,19 +88,16 @@ def is_only_scheduler() -> bool:
 
 
 def select_own(found: list[Znode], scheduler: Scheduler) -> list[Znode]:
-    """Return the znodes of the scheduler's session. The member comes last, so that a second attempt still finds its session."""
+    """Return the znodes of the scheduler's sessions. The member comes last, so that a second attempt still finds its session."""
     leaders = {znode.session for znode in found if znode.is_member}
     named = [znode for znode in found if names_scheduler(znode, scheduler)]
     sessions = {znode.session for znode in named if znode.is_member}
     # A lock names no port, so it could belong to a second scheduler on this machine.
     standbys = {znode.session for znode in named} - leaders
-    if standbys and not sessions:
-        if len(standbys) == 1 and is_only_scheduler():
-            sessions = standbys
-        else:
-            print(
-                "A lock with this host name stays in the election, because a second scheduler may run here.", flush=True
-            )
+    if standbys and is_only_scheduler():
+        sessions |= standbys
+    elif standbys:
+        print("A lock with this host name stays in the election, because a second scheduler may run here.", flush=True)
     return sorted((znode for znode in found if znode.session in sessions), key=lambda znode: znode.is_member)
 
 
