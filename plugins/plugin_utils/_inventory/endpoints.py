@@ -95,13 +95,7 @@ def list_zookeeper_servers(hostvars: Hostvars, groups: Groups) -> dict[str, str]
     for host in sorted(groups["zookeeper"], key=str.lower):
         peer_port = setting(hostvars, groups, "zookeeper_peer_port", host)
         election_port = setting(hostvars, groups, "zookeeper_election_port", host)
-        number = str(setting(hostvars, groups, "zookeeper_id", host))
-        if number in servers:
-            other = servers[number].partition(":")[0]
-            raise AnsibleError(
-                f"{other} and {host} both have zookeeper_id {number}: give each server its own id in the inventory"
-            )
-        servers[number] = f"{host}:{peer_port}:{election_port}"
+        servers[str(setting(hostvars, groups, "zookeeper_id", host))] = f"{host}:{peer_port}:{election_port}"
     return servers
 
 

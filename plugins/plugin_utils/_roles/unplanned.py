@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import setting
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import READ_BY_OTHERS, plain_variables
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import find_problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import read_role_files
@@ -26,13 +27,22 @@ def _find_decimal_modes(name: str, files: Mapping[str, Any]) -> Iterator[str]:
             yield f'{name}: the mode of {path} must be an octal number in quotes, such as "0640"'
 
 
+def find_shared_ids(hostvars: Any, groups: Mapping[str, list[str]]) -> Iterator[str]:
+    """Servers with one id would all get the same single line in zoo.cfg, and each would run standalone."""
+    owners: dict[str, str] = {}
+    for host in groups.get("zookeeper", []):
+        number = str(setting(hostvars, groups, "zookeeper_id", host))
+        if (first := owners.setdefault(number, host)) != host:
+            yield f"{first} and {host} both have zookeeper_id {number}: give each server its own id in the inventory"
+
+
 def list_bad_values(role: str, task_vars: Mapping[str, Any], variables: Mapping[str, Any]) -> list[str]:
     """Return what preflight would say of the values that the user gives a role. `variables` evaluates them."""
     known, defaults = load_roles(), read_role_files(role, "defaults")
     # Preflight refuses all of Mesos' flags in the environment. A single role has always taken the harmless ones.
     names = [name for name in defaults if name in known.options and not name.endswith("_environment")]
     given = [name for name in names if name in task_vars and task_vars[name] != defaults[name]]
-    errors = []
+    errors = [*find_shared_ids(task_vars["hostvars"], task_vars["groups"])] if role == "zookeeper" else []
     for name, value in plain_variables(variables, given).items():
         if not isinstance(value, Unresolved):
             errors += find_problems(name, value, known)

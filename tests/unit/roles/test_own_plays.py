@@ -11,8 +11,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from ansible.errors import AnsibleError
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import list_zookeeper_servers
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.unplanned import find_shared_ids
 from run_ansible import run_ansible
 
 ROOT = Path(__file__).parents[3]
@@ -108,8 +107,8 @@ def test_a_value_that_would_be_read_wrongly_is_refused(wrap, variables, error):
 
 
 def test_two_servers_with_one_id_are_refused():
-    with pytest.raises(AnsibleError, match="a and b both have zookeeper_id 1"):
-        list_zookeeper_servers({"a": {}, "b": {}}, {"zookeeper": ["a", "b"]})
+    [error] = find_shared_ids({"a": {}, "b": {}, "c": {"zookeeper_id": 3}}, {"zookeeper": ["a", "b", "c"]})
+    assert error.startswith("a and b both have zookeeper_id 1")
 
 
 @pytest.mark.ansible
