@@ -41,6 +41,8 @@ def orphans(looks: dict[str, dict[str, dict]], groups: dict[str, list[str]]) -> 
 
     def anew(component: str) -> bool:
         seen, group = looks.get(component, {}), groups.get(component, [])
+        if any(look["problems"] for look in seen.values()):  # the data may only be elsewhere, and the plan refuses
+            return False
         return bool(group) and all(
             host in seen and seen[host]["state"] is False and seen[host]["settings"] is None for host in group
         )

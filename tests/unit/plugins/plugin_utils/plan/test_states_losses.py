@@ -108,6 +108,7 @@ def test_agents_whose_only_master_was_lost_are_told_of_a_backup():
         member("mesos_master", "leader"),
         fresh("mesos_master", state=True),
         fresh("mesos_master", state=None),
+        fresh("mesos_master", problems=["the settings are missing, but the unit still exists"]),
     ):
         assert leftovers.orphans({**looks, "mesos_master": {"a": master}}, groups) == ""
     assert leftovers.orphans({**looks, "mesos_slave": {"b": fresh("mesos_slave")}}, groups) == ""
