@@ -42,6 +42,8 @@ def list_files_with_address(component: Component, seen: dict[str, Any]) -> Files
 
 def choose_files(component: Component, seen: dict[str, Any], task: dict[str, Any]) -> dict[str, Any] | None:
     """Return the module's options for what a task asks, or None if there is nothing to do. `seen` is the component's fact."""
+    if task.get("check_only"):  # a role in a user's play, before it installs anything
+        return None
     if task.get("address_only"):  # the machine has a new address
         files = list_files_with_address(component, seen)
         return {"files": packed(files)} if files else None

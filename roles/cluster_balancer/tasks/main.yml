@@ -1,4 +1,12 @@
 ---
+- name: Check the variables, if no playbook of the collection has
+  ansible.builtin.include_role:
+    name: aurora.cluster._common
+    tasks_from: check_alone
+  vars:
+    _common_about: "{{ __cluster_balancer_about }}"
+  when: __aurora_cluster_plan is undefined
+
 - name: Install HAProxy
   ansible.builtin.include_tasks: install.yml
   when: "'cluster_balancer' not in __aurora_cluster_plan.installed[inventory_hostname] | default([])"

@@ -106,6 +106,15 @@ def test_a_value_that_would_be_read_wrongly_is_refused(wrap, variables, error):
     assert (status, "changed=0" in said, error in said, "holds_secret" in said) == (2, True, True, False), said
 
 
+@pytest.mark.ansible
+@pytest.mark.system
+@pytest.mark.parametrize("role", ["zookeeper", "mesos_master", "mesos_slave", "aurora_scheduler"])
+def test_a_bad_value_is_refused_before_the_installation(wrap, role):
+    variables = {f"{role}_files": {"/etc/key": {"content": "a", "mode": 660}}}
+    status, said = wrap({"ansible.builtin.include_role": {"name": f"aurora.cluster.{role}"}, "vars": variables}, role)
+    assert (status, "the mode of /etc/key must be an octal" in said, " : Install" in said) == (2, True, False), said
+
+
 def test_two_servers_with_one_id_are_refused():
     [error] = find_shared_ids({"a": {}, "b": {}, "c": {"zookeeper_id": 3}}, {"zookeeper": ["a", "b", "c"]})
     assert error.startswith("a and b both have zookeeper_id 1")
