@@ -69,6 +69,24 @@ def test_run_waits_with_the_template_of_its_trigger(collision):
     assert list_states(collision) == ["KILLED", "RUNNING"]
 
 
+def test_a_new_leader_starts_the_run_that_waits_once(collision):
+    for _leader in range(2):
+        collision.scheduler.crons = cron.Crons(collision.scheduler)
+        collision.turn()
+        assert list_states(collision) == ["KILLED", "RUNNING"]
+
+
+@pytest.mark.parametrize(("late", "states"), [(-1, []), (1, ["RUNNING"]), (cron.LATEST_START + 1, [])])
+def test_a_new_leader_starts_a_run_that_has_just_become_due_once(server, clock, late, states):
+    ok(server.call("scheduleCronJob", description=make_cron(schedule="*/5 * * * *")))
+    clock.now += 300 + late
+    for _leader in range(2):
+        server.scheduler.crons = cron.Crons(server.scheduler)
+        server.turn()
+        assert list_states(server) == states
+    cron.check_runs(server.scheduler.store.tables["runs"]["www-data/prod/night"], "www-data/prod/night")
+
+
 def test_run_that_waits_goes_with_its_template(collision):
     ok(collision.call("descheduleCronJob", job=NIGHT))
     collision.turn()

@@ -112,7 +112,8 @@ def test_state_of_1_0_0_opens_whole(zk, lead, restore, tmp_path, source):  # noq
         (tmp_path / "backup").write_text(FORMER["backup"])
         restore(tmp_path / "backup")
     scheduler = lead()
-    assert scheduler.store.dump() == {**json.loads(FORMER["backup"]), "history": {}, "crons": {}, "quotas": {}}
+    later_tables = {"history": {}, "crons": {}, "runs": {}, "quotas": {}}
+    assert scheduler.store.dump() == {**json.loads(FORMER["backup"]), **later_tables}
     paused = scheduler.updates.known["www-data/prod/paused"]
     call(scheduler, "resumeJobUpdate", key={"job": paused["job"], "id": paused["id"]})
     production = {"job": {**KEY, "name": "done"}, "tier": "preferred"}  # of a role without a quota

@@ -50,6 +50,7 @@ class Memory:
     def __init__(self):
         self.tasks = TaskTable()
         self.tables = {"tasks": self.tasks, "hosts": {}, "updates": {}, "history": {}, "crons": {}, "quotas": {}}
+        self.tables["runs"] = {}
 
     def put(self, name, value, table="tasks"):
         self.tables[table][name] = value

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Cron jobs: templates, which are Aurora's JobConfiguration, and their runs.
 
-Only templates are stored. A new leader plans from the present, so a run that was due without a leader is lost.
+A new leader starts the runs that were waiting, or that became due just before. It does not make up for older runs.
 """
 
 import datetime
@@ -20,6 +20,7 @@ Fields = dict[str, Any]
 log = logging.getLogger("cron")
 POLICIES = ("KILL_EXISTING", "CANCEL_NEW")
 TEMPLATE = {"key": KEY, "taskConfig": dict, "instanceCount": int, "cronSchedule": str, "cronCollisionPolicy": str}
+LATEST_START = 60  # seconds for which a new leader still starts a run that was due
 
 
 def check(template: Fields, path: str) -> None:
@@ -34,6 +35,13 @@ def check(template: Fields, path: str) -> None:
         raise Refused(f"The cron collision policy {policy} is not supported: use {' or '.join(POLICIES)}")
     if why := check_schedule(template["cronSchedule"]):
         raise Refused(why)
+
+
+def check_runs(runs: Fields, path: str) -> None:
+    """Raises Refused unless this is the time of a job's next run, with the template of a run that waits, if there is one."""
+    check_shape(runs, {"due": int}, "runs of a cron job")
+    if runs.get("waiting"):
+        check(runs["waiting"], path)
 
 
 def find_zone(name: str) -> datetime.tzinfo:
@@ -56,10 +64,25 @@ class Crons:
         self.due: dict[str, float] = {}  # path -> the time of its next run
         self.waiting: dict[str, Fields] = {}  # path -> the template of a run that waits for the end of the run before
         for path in self.known:
+            self.resume_runs(path)
+
+    def resume_runs(self, path: str) -> None:
+        stored = self.store.tables["runs"].get(path, {})
+        if stored.get("waiting"):
+            self.waiting[path] = stored["waiting"]
+        if 0 <= time.time() - stored.get("due", 0) <= LATEST_START:
+            self.due[path] = stored["due"]
+        else:
             self.plan_run(path)
+
+    def save_runs(self, path: str) -> None:
+        runs = {"due": int(self.due[path]), "waiting": self.waiting.get(path)}
+        if runs != self.store.tables["runs"].get(path):
+            self.store.put(path, runs, "runs")
 
     def plan_run(self, path: str) -> None:
         self.due[path] = find_next_run(parse_schedule(self.known[path]["cronSchedule"]), time.time(), self.zone)
+        self.save_runs(path)
 
     def require_template(self, key: Fields) -> None:
         if path_of(key) not in self.known:
@@ -85,6 +108,7 @@ class Crons:
 
     def deschedule(self, path: str) -> None:
         self.store.delete(path, "crons")
+        self.store.delete(path, "runs")
         del self.due[path]
         self.waiting.pop(path, None)
 
@@ -99,12 +123,14 @@ class Crons:
             self.scheduler.attempt(task, self.scheduler.stop_task, "KILLING", "Killed by the next run of the cron job")
         self.waiting[path] = template
         self.start_run(path)
+        self.save_runs(path)
         return None
 
     def start_run(self, path: str) -> None:
         """Create the tasks of the run that waits, if the run before has ended."""
         if not self.scheduler.tasks(*ACTIVE, job=self.waiting[path]["key"]):
             template = self.waiting.pop(path)
+            self.save_runs(path)
             for instance in range(template["instanceCount"]):
                 self.scheduler.set_status(self.scheduler.make_task(template["taskConfig"], instance), "PENDING")
 
