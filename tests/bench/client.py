@@ -56,6 +56,7 @@ The table is for a service with {instances} instances, which restarts have given
 
 `job status` prints every ended task, so its figures are those for one printed task.
 Aurora's API cannot select the latest ended task. So `task logs` and `job status --brief` fetch all ended tasks of a job that is no running service, such as a cron job.
+Nor can it count an instance's failures, so `job status --brief` fetches a service's failed tasks.
 After an update, `--previous` does the same for its instances. By default, a scheduler keeps 100 ended tasks of a job, and any further ones for an hour.
 """
 

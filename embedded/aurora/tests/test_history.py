@@ -98,6 +98,17 @@ def test_other_frameworks_are_not_read_for_each_request(ask, tmp_path, monkeypat
     assert ask("/j/task_id_count")["all"] == 2
 
 
+def test_emptied_frameworks_are_left_out_until_a_task_is_missed(ask, tmp_path, monkeypatch):
+    (tmp_path / EXECUTORS).mkdir(parents=True)
+    monkeypatch.setattr(frameworks, "JUST_MADE", 0)
+    monkeypatch.setattr(frameworks, "LEFT_OUT", 3600)
+    assert ask("/j/task_id_count")["all"] == 0
+    assert frameworks.list_directories(tmp_path) == []
+    write_ours(tmp_path, "now", state="RUNNING")
+    assert ask("/j/processes/now")
+    assert ask("/j/task_id_count")["all"] == 1
+
+
 def test_lists_follow_tasks_from_their_start_to_their_removal(tmp_path, monkeypatch):
     monkeypatch.setattr(index, "COARSEST_CLOCK", 600)
     known = index.Index(tmp_path)

@@ -11,6 +11,7 @@ from typing import NamedTuple
 PREFIX = "thermos-"  # of an executor's id, before the task's
 # Seconds for which a framework with only other executors is left out. Aurora can have custom executors, and get a Thermos task later.
 LEFT_OUT = 60
+JUST_MADE = 2  # seconds in which Mesos adds the first executor to a new framework
 
 
 class Frameworks(NamedTuple):
@@ -30,8 +31,15 @@ def list_names(directory: Path) -> list[str]:
         return []
 
 
+def is_new(directory: Path) -> bool:
+    try:
+        return abs(time.time() - directory.stat().st_mtime) < JUST_MADE
+    except OSError:
+        return True
+
+
 def list_own(directory: Path) -> set[str]:
-    """Return the frameworks that have a Thermos executor, or no executor yet."""
+    """Return the frameworks that have had a Thermos executor, or have no executor yet."""
     names, now = {*list_names(directory)}, time.monotonic()
     before = known.get(directory, Frameworks(set(), set(), now))
     if now - before.since > LEFT_OUT:
@@ -41,10 +49,15 @@ def list_own(directory: Path) -> set[str]:
         executors = list_names(directory / name / "executors")
         if any(executor.startswith(PREFIX) for executor in executors):
             ours.add(name)
-        elif executors:
+        elif executors or not is_new(directory / name):
             others.add(name)
     known[directory] = Frameworks(ours, others, before.since)
     return names - others
+
+
+def forget_others() -> None:
+    for directory, before in [*known.items()]:
+        known[directory] = before._replace(others=set())
 
 
 def list_directories(root: str | Path) -> list[Path]:

@@ -14,7 +14,7 @@ from typing import Any
 
 from ..protocol import wire
 from .files import open_below
-from .frameworks import PREFIX, list_directories
+from .frameworks import PREFIX, forget_others, list_directories
 
 log = logging.getLogger("records")
 Record = dict[str, Any]
@@ -137,8 +137,12 @@ def find(root: str | Path, task_id: str) -> tuple[Path, Record] | None:
     """Return one task, without looking at any other."""
     if "/" in task_id:
         return None
-    found = (read_executor(directory / f"{PREFIX}{task_id}") for directory in list_directories(root))
-    return next(filter(None, found), None)
+    for _attempt in range(2):
+        for directory in list_directories(root):
+            if found := read_executor(directory / f"{PREFIX}{task_id}"):
+                return found
+        forget_others()  # the task may be the first of a framework that was left out
+    return None
 
 
 def tasks(root: str | Path) -> dict[str, tuple[Path, Record]]:
