@@ -223,9 +223,10 @@ def test_a_crashed_standby_leaves_the_queue(schedulers, leader):
     assert schedulers.crash()[1] == ["leader-lock-", "member_"]
 
 
-def test_a_standby_s_lock_stays_while_another_scheduler_runs_on_the_machine(schedulers):
+@pytest.mark.parametrize("second", [SECOND_SCHEDULER, [*SECOND_SCHEDULER[:-1], "aurora-scheduler", "@flags"]])
+def test_a_standby_s_lock_stays_while_another_scheduler_runs_on_the_machine(schedulers, second):
     schedulers.join(standby="localhost", host="elsewhere")
-    with subprocess.Popen(SECOND_SCHEDULER, stdin=subprocess.PIPE):
+    with subprocess.Popen(second, stdin=subprocess.PIPE):
         said, left = schedulers.crash(alone=False)
     assert ("a second scheduler may run here" in said, left) == (True, ALL)
 

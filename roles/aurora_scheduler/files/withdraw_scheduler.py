@@ -76,13 +76,18 @@ def names_scheduler(znode: Znode, scheduler: Scheduler) -> bool:
         return False
 
 
+def may_be_scheduler(command_line: bytes) -> bool:
+    """A scheduler's flags are on its command line, or in an @FILE."""
+    return b"\0-serverset_path" in command_line or (b"\0@" in command_line and b"aurora" in command_line.lower())
+
+
 def is_only_scheduler() -> bool:
     """Return whether no process of this machine has a scheduler's command line. If /proc hides other users' processes, the answer is no."""
     if not os.access("/proc/1/cmdline", os.R_OK):
         return False
     for pid in filter(str.isdigit, os.listdir("/proc")):
         with contextlib.suppress(OSError), open(f"/proc/{pid}/cmdline", "rb") as stream:
-            if int(pid) != os.getpid() and b"\0-serverset_path" in stream.read():
+            if int(pid) != os.getpid() and may_be_scheduler(stream.read()):
                 return False
     return True
 
