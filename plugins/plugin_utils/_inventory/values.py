@@ -45,6 +45,9 @@ TYPES = {
     "raw": (lambda _value: True, ""),
     "str": (is_text, "a string"),
 }
+# Users put passwords into these variables.
+FREE_FORM = ("_environment", "_options", "_files")
+SECRET = re.compile("credential|pass|secret|token|key|content|://[^/]*@", re.IGNORECASE)
 
 
 def shown(value):
@@ -65,6 +68,8 @@ def type_problems(name, value, option, secret=False):
     fits, wanted = TYPES[option.get("type", "str")]
     if value is None and wanted:
         yield f"{name} has no value: specify one, or remove the entry"
+    elif not fits(value) and name.endswith(FREE_FORM) and isinstance(value, (str, list)) and SECRET.search(str(value)):
+        yield f"{name}: must be {wanted}, not a {'list' if isinstance(value, list) else 'string'}"
     elif not fits(value) or (secret and wanted == "a string" and not isinstance(value, str)):
         quotes = (
             " (put it in quotes)"
@@ -111,7 +116,8 @@ def form_problems(name, value, form):
         if isinstance(item, datetime.date) and not form.get("secret"):
             yield f"{name} is {item}, which Ansible reads as a date: put it in quotes"
         elif not isinstance(item, kinds) or not re.fullmatch(form["value"], str(item)):
-            yield f"{name}: must be {form['is']}" + ("" if form.get("secret") else f", not {item!r}")
+            is_hidden = form.get("secret") or form.get("hidden")
+            yield f"{name}: must be {form['is']}" + ("" if is_hidden else f", not {item!r}")
 
 
 def value_problems(name, value, option, forms):

@@ -2,7 +2,7 @@
 # How values have to look, beyond the type that a role's spec tells. Of the patterns of variables' names, the first that fits counts.
 # `value` is a regular expression for the text or number, for each item of a list, or for each value of a dictionary, and `is` says it in words;
 # `name` and `name_is` are the same for a dictionary's names. With `lists`, a value of a dictionary may be a list of them; one that is `secret`
-# is not shown. Python's rules hold, where (?!…) refuses what begins like that.
+# or `hidden` is not shown, and a secret must be text. Python's rules hold, where (?!…) refuses what begins like that.
 # `shortest` makes the value a Prometheus duration of at least that length. A role's variable gets `commas` and `text` (see variables.yml) here.
 - variables: ["*_package_name"]
   value: "[a-z0-9][a-z0-9+.-]+"
@@ -157,17 +157,20 @@
   name_is: an environment variable name that does not start with MESOS_ (set Mesos flags in mesos_master_options or mesos_slave_options)
   value: "[^\\n]*"
   is: one line of text, a number or a boolean
+  hidden: true
 - variables: ["*_environment"]
   name: "(?!(AURORA_FLAGS|JAVA_HOME|JAVA_OPTS|JAVA_OPTIONS)$)[A-Za-z_]\\w*"
   name_is: the name of an environment variable that the role does not already set through its *_options, *_java_options or *_java_home variables
   value: "[^\\n]*"
   is: one line of text, a number or a boolean
+  hidden: true
 - variables: ["*_unit_options", "*_unit_section"]
   name: "(?!(User|Group|ExecStart)$)[A-Z][A-Za-z0-9]*"
   name_is: the name of a systemd setting other than User, Group or ExecStart, which are set by the role
   value: "[^\\n]*"
   is: one line of text, a number, a boolean, or a list of these
   lists: true
+  hidden: true
 
 # The cluster's own logins have other passwords on the machines that ask with them, so nobody could log in any more.
 - variables: ["*_credentials"]
