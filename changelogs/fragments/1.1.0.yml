@@ -56,6 +56,7 @@ bugfixes:
   - Preflight also checks values that refer to a role's default, and variables of ``import_playbook``. Before, such a ``dataDir`` in ``zookeeper_options``
     started ZooKeeper without its data. A role in a loop keeps your ``item``, and your file wins over a role's file of the same name.
     A single role refuses invalid values and a changed data directory, and fails if another program answers on its port.
+    The plan refuses a file or unit option that replaces the role's settings, and a directory that a daemon would take from others.
     A backslash or a letter outside ASCII in ``zookeeper_options`` reaches ZooKeeper unchanged.
   - Both cloud roles refuse a variable that would have no effect. On CloudStack, an offering's name is looked up in the machine's zone.
   - A task's metrics above 10 MB, and a scheduler's backup above 1024 MB, are refused before they fill the memory.

@@ -18,7 +18,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component im
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component_action import ComponentAction
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.unplanned import (
     list_bad_values,
-    list_moved_directories,
+    list_refusals,
     list_unshared_settings,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.variables import RoleVariables
@@ -81,7 +81,7 @@ class ActionModule(ComponentAction):
         if deploys:
             refuse(component.about.get("errors", []), task_vars)
         if is_unplanned:
-            refuse([*seen["problems"], *list_moved_directories(component, seen)], task_vars)
+            refuse(list_refusals(component, seen), task_vars)
         chosen = choose_files(component, seen, options)
         if chosen is None:
             return {"changed": False, "written": []}

@@ -70,7 +70,7 @@ def delete(module: AnsibleModule, paths: list[str]) -> list[str]:
     for path in there if not module.check_mode else []:
         if os.path.isdir(path) and not os.path.islink(path):
             shutil.rmtree(path)
-        else:
+        elif os.path.lexists(path):  # another spelling of the path may have come first
             os.unlink(path)
         with contextlib.suppress(OSError):  # the directory holds other files, which may be the user's
             while EMPTIED.search(path := os.path.dirname(path)):

@@ -32,6 +32,7 @@ def explain_conflicts(component: str, seen: Seen) -> str:
     """Return why a component cannot be installed without replacing something of the user's, or ""."""
     ownership = seen.get("ownership") or {}
     found = [*map(explain_conflict, ownership.get("conflicts", [])), *seen.get("job_roles", {}).get("conflicts", [])]
+    found += seen.get("clashes", [])
     if seen.get("their_data") and seen["state"] is False:
         found.append(
             f"The data directory contains other files: {_name_some(seen['their_data'])}. The daemon needs a directory of its own, because it "

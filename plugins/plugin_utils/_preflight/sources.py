@@ -18,7 +18,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups i
     programs,
     released,
 )
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import effective_value
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import Known, effective_value
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._packages import archives
 from ansible_collections.aurora.cluster.plugins.plugin_utils._packages.deb_control import BadPackage, package_of
@@ -60,6 +60,7 @@ def incomplete(directory):
 
 def check_files(hosts, groups, known, problems):
     """Files that a user has a role bring along: whole paths on the machine, each with a text or a file that is on the controller."""
+    claims = {}
     for role in known.roles.values():
         variable = f"{role.name}_files"
         for host in groups.get(role.name, []) if variable in role.options else ():
@@ -67,6 +68,20 @@ def check_files(hosts, groups, known, problems):
             for path, file in files.items() if isinstance(files, dict) else ():
                 for text in brought_problems(path, file):
                     problems.add(f"{variable}: {path}: {text}", host)
+                wanted = complete_file(file, role.name, hosts[host], known)
+                first, claimed = claims.setdefault((host, os.path.normpath(str(path))), (variable, wanted))
+                if first != variable and claimed != wanted:
+                    problems.add(
+                        f"{first} and {variable} would each rewrite {path}: use two paths, or the same entry with the same group",
+                        host,
+                    )
+
+
+def complete_file(file: object, role: str, variables: dict, known: Known) -> object:
+    """Return an entry of <role>_files with its default rights."""
+    user = variables.get(f"{role}_user", known.defaults.get(f"{role}_user", "root"))
+    rights = {"owner": "root", "group": variables.get(f"{role}_group", user), "mode": "0640"}
+    return {**rights, **file} if isinstance(file, dict) else file
 
 
 def brought_problems(path, file):

@@ -6,7 +6,8 @@ from __future__ import annotations
 
 import datetime
 import hashlib
-from collections.abc import Mapping
+import re
+from collections.abc import Iterator, Mapping
 from pathlib import PurePath
 from typing import Any
 
@@ -15,6 +16,8 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._security import ce
 
 # The default content of the files that the start wrapper of Apache's Mesos packages reads, by file name.
 PACKAGED = {"work_dir": "/var/lib/mesos", "quorum": "1", "zk": "zk://localhost:2181/mesos"}
+# Settings of a unit that systemd collects from several lines, and that a daemon cannot do without.
+OWN_LINES = ("EnvironmentFile", "ExecReload", "ExecStartPre")
 
 
 def _line(content: object, path: str) -> str:
@@ -48,12 +51,34 @@ def lost_settings(component: str, wrapper: Mapping[str, Mapping[str, Any]], fore
     )
 
 
+def _find_bad_files(about: Mapping[str, Any], daemon: Mapping[str, Any]) -> Iterator[str]:
+    role, unit = about["component"], f"/etc/systemd/system/{daemon['unit']}"
+    state = about.get("state", {})
+    own = [about.get("settings", {}).get("path", unit), daemon["environment_file"], unit]
+    own += [f"{directory}/{state['member']}" for directory in state.get("directories", []) if state.get("member")]
+    for path in map(str, daemon.get("user_files") or {}):
+        if path.endswith("/"):
+            yield f"{role}_files: {path} is a directory: add the name of the file"
+        elif PurePath(path) in map(PurePath, own):
+            yield f"{role}_files must not replace {path}, which the role writes: use its variables, or {role}_options"
+
+
+def _find_bad_unit_options(role: str, daemon: Mapping[str, Any]) -> Iterator[str]:
+    for name, value in (daemon.get("service_section") or {}).items():
+        lines = [*map(str, value if isinstance(value, list) else [value])]
+        if name in OWN_LINES and "" in lines:
+            yield f"{role}_unit_options: an empty {name} would erase the role's own lines: remove it"
+        for key in re.findall(r"""(?:^|\s)["']?(\w+)=""", " ".join(lines)) if name == "Environment" else []:
+            if key in daemon["environment"]:  # systemd prefers the environment file
+                yield f"{role}_unit_options: the role's own {key} overrides that of Environment: use the role's variables"
+
+
 def list_replaced_settings(about: Mapping[str, Any]) -> list[str]:
-    """Return an error if a user's file would replace the settings file, which has the data directory and the security settings."""
-    path, role = about.get("settings", {}).get("path"), about["component"]
-    if not any(path in (daemon.get("user_files") or {}) for daemon in about.get("daemons", [])):
-        return []
-    return [f"{role}_files must not replace {path}, which the role writes: put the settings into {role}_options"]
+    """Return an error for each file or unit option of the user that collides with the daemon's settings, such as its data directory."""
+    found: list[str] = []
+    for daemon in about.get("daemons", []):
+        found += [*_find_bad_files(about, daemon), *_find_bad_unit_options(about["component"], daemon)]
+    return found
 
 
 def find_blockers(about: Mapping[str, Any], seen: Mapping[str, Any]) -> list[str]:

@@ -14,6 +14,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_def
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import load_roles
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.written import spelling
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.ownership import explain_conflicts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.states import changed_identity
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component import Component
 
@@ -25,6 +26,13 @@ def _find_decimal_modes(name: str, files: Mapping[str, Any]) -> Iterator[str]:
         mode = file.get("mode") if isinstance(file, Mapping) else None
         if isinstance(mode, int) and not (spelling(mode) or "").startswith("0"):
             yield f'{name}: the mode of {path} must be an octal number in quotes, such as "0640"'
+
+
+def _drop_tolerated(name: str, value: Any) -> Any:
+    """Preflight refuses JAVA_HOME and all of Mesos' flags in the environment. A single role has always taken the harmless ones."""
+    if not name.endswith("_environment") or not isinstance(value, Mapping):
+        return value
+    return {key: item for key, item in value.items() if key != "JAVA_HOME" and not str(key).startswith("MESOS_")}
 
 
 def find_shared_ids(hostvars: Any, groups: Mapping[str, list[str]]) -> Iterator[str]:
@@ -39,23 +47,28 @@ def find_shared_ids(hostvars: Any, groups: Mapping[str, list[str]]) -> Iterator[
 def list_bad_values(role: str, task_vars: Mapping[str, Any], variables: Mapping[str, Any]) -> list[str]:
     """Return what preflight would say of the values that the user gives a role. `variables` evaluates them."""
     known, defaults = load_roles(), read_role_files(role, "defaults")
-    # Preflight refuses all of Mesos' flags in the environment. A single role has always taken the harmless ones.
-    names = [name for name in defaults if name in known.options and not name.endswith("_environment")]
+    names = [name for name in defaults if name in known.options]
     given = [name for name in names if name in task_vars and task_vars[name] != defaults[name]]
     errors = [*find_shared_ids(task_vars["hostvars"], task_vars["groups"])] if role == "zookeeper" else []
     for name, value in plain_variables(variables, given).items():
         if not isinstance(value, Unresolved):
-            errors += find_problems(name, value, known)
+            errors += find_problems(name, _drop_tolerated(name, value), known)
         if name.endswith("_files") and isinstance(value, Mapping):
             errors += _find_decimal_modes(name, value)
     return errors
 
 
-def list_moved_directories(component: Component, seen: Mapping[str, Any]) -> list[str]:
+def _list_moved_directories(component: Component, seen: Mapping[str, Any]) -> list[str]:
     """Return an error for each changed directory of a member that has state. The member would start without its data."""
     directories = component.about.get("state", {}).get("settings", [])
     guarded = [item for item in component.wanted()["identity"] if item["setting"] in directories]
     return changed_identity({**seen, "wanted": {"identity": guarded}}, running=True, operation="")[0] if guarded else []
+
+
+def list_refusals(component: Component, seen: Mapping[str, Any]) -> list[str]:
+    """Return what the plan would refuse on this machine, because it loses data or takes something of the user's."""
+    conflicts = explain_conflicts(component.about["component"], seen)
+    return [*seen["problems"], *_list_moved_directories(component, seen), *filter(None, [conflicts])]
 
 
 def list_unshared_settings(role: str, task_vars: Mapping[str, Any]) -> list[str]:

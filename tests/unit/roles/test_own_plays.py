@@ -86,6 +86,7 @@ def test_a_server_keeps_its_data_directory(wrap, tmp_path, name):
         f"# Written by Ansible; a change by hand is undone by the next run.\nclientPort=2181\ndataDir={tmp_path}/data\ndataLogDir={tmp_path}/data\n"
     )
     variables = {"zookeeper_config_directory": str(tmp_path), "zookeeper_data_dir": str(tmp_path / name)}
+    variables["zookeeper_user"] = tmp_path.owner()
     status, said = wrap({"ansible.builtin.include_role": CONFIGURE, "vars": variables})
     refused = name == "other"
     assert (bool(status), "The server would start with no data" in said) == (refused, refused), said
@@ -98,6 +99,8 @@ def test_a_server_keeps_its_data_directory(wrap, tmp_path, name):
     [
         ({"zookeeper_files": {"/etc/key": {"content": "a", "mode": 660}}}, "the mode of /etc/key must be an octal"),
         ({"zookeeper_files": {"/etc/zookeeper/cluster/zoo.cfg": {"content": "a=b"}}}, "must not replace"),
+        ({"zookeeper_files": {"/etc/zookeeper/cluster//zoo.cfg": {"content": "a=b"}}}, "must not replace"),
+        ({"zookeeper_environment": {"JAVA_OPTIONS": "-Xmx1g"}}, "that the role does not already set"),
         ({"zookeeper_options": "{{ {'snapCount': 5000} }} "}, "zookeeper_options"),
     ],
 )

@@ -439,3 +439,11 @@ def test_a_directory_with_an_earlier_revision_of_mesos(tmp_path):
     assert problems_of(aurora_cluster_packages=source, mesos_master_package_version="1.11.0-3") == []
     (line,) = problems_of(aurora_cluster_packages=source, mesos_master_package_version="1.11.0-4")
     assert line.endswith("add that version (aurora.cluster.packages builds it), or change mesos_master_package_version")
+
+
+@pytest.mark.parametrize(("rights", "errors"), [({}, 1), ({"group": "adm"}, 0)])
+def test_two_roles_of_a_machine_must_agree_on_a_file(rights, errors):
+    files = {"/etc/x": {"content": "a", **rights}}
+    hosts, problems = {"a": {"zookeeper_files": files, "mesos_master_files": files}}, Problems()
+    preflight.check_files(hosts, {"zookeeper": ["a"], "mesos_master": ["a"]}, roles.load_roles(), problems)
+    assert ["would each rewrite /etc/x" in line for line in problems.lines()] == [True] * errors
