@@ -87,6 +87,17 @@ def test_a_new_leader_starts_a_run_that_has_just_become_due_once(server, clock, 
     cron.check_runs(server.scheduler.store.tables["runs"]["www-data/prod/night"], "www-data/prod/night")
 
 
+def test_a_new_leader_whose_clock_is_behind_repeats_no_run(server, clock):
+    ok(server.call("scheduleCronJob", description=make_cron(schedule="*/5 * * * *")))
+    clock.now += 300
+    server.turn()
+    clock.now -= 5
+    server.scheduler.crons = cron.Crons(server.scheduler)
+    clock.now += 10
+    server.turn()
+    assert list_states(server) == ["RUNNING"]
+
+
 def test_run_that_waits_goes_with_its_template(collision):
     ok(collision.call("descheduleCronJob", job=NIGHT))
     collision.turn()

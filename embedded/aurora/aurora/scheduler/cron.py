@@ -70,7 +70,11 @@ class Crons:
         stored = self.store.tables["runs"].get(path, {})
         if stored.get("waiting"):
             self.waiting[path] = stored["waiting"]
-        if 0 <= time.time() - stored.get("due", 0) <= LATEST_START:
+        # The former leader may have missed a run. If its clock is ahead, it may also have started the next one.
+        schedule, now = parse_schedule(self.known[path]["cronSchedule"]), time.time()
+        if stored.get("due") in [
+            find_next_run(schedule, now + off, self.zone) for off in (-LATEST_START, LATEST_START)
+        ]:
             self.due[path] = stored["due"]
         else:
             self.plan_run(path)
