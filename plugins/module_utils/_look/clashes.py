@@ -66,16 +66,16 @@ def find_locked_out(path: str, rights: Mapping[str, str], patterns: list[str]) -
 def find_taken(run: Run, path: str, own_paths: list[str], has_own_check: bool) -> Iterator[str]:
     """A directory of the system or of the user must keep its owner. has_own_check: the fact their_data covers the directory's content."""
     real = os.path.realpath(path)
-    own = [os.path.basename(one) for one in own_paths if os.path.realpath(os.path.dirname(one)) == real]
-    if any(glob.glob(os.path.join(glob.escape(real), name)) for name in (*map(glob.escape, own), BACKUPS)):
-        return
+    remedy = "and the daemon would become its owner. Use a new subdirectory."
     status, said, _errors = run(["dpkg-query", "--search", real])
-    packages = said.rpartition(": ")[0] if status == 0 else ""
-    if DAEMONS_PACKAGES.search(packages):
+    if status == 0:
+        if not DAEMONS_PACKAGES.search(said.rpartition(": ")[0]):
+            yield f"{path} is a directory of the system, {remedy}"
         return
-    if packages or (not has_own_check and find_their_data(real, ())):
-        why = "is a directory of the system" if packages else "contains other files"
-        yield f"{path} {why}, and the daemon would become its owner. Use a new subdirectory."
+    own = [os.path.basename(one) for one in own_paths if os.path.realpath(os.path.dirname(one)) == real]
+    is_in_use = any(glob.glob(os.path.join(glob.escape(real), name)) for name in (*map(glob.escape, own), BACKUPS))
+    if not (has_own_check or is_in_use) and find_their_data(real, ()):
+        yield f"{path} contains other files, {remedy}"
 
 
 def list_clashes(run: Run, wanted: dict, differs: Mapping[str, str], state: dict) -> list[str]:

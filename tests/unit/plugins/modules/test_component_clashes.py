@@ -30,6 +30,7 @@ def find(directory, wanted=(), package="", is_state=False):
     [
         ([], {}, ""),
         ([], {"package": "base-files"}, "is a directory of the system"),
+        (["scheduler-backup-2026-01-01-00-00"], {"package": "base-files"}, "is a directory of the system"),
         (["notes"], {}, "contains other files"),
         (["notes"], {"package": "libzookeeper-java, zookeeper"}, ""),
         (["notes", "zoo.cfg"], {"wanted": ["zoo.cfg"]}, ""),
@@ -58,6 +59,12 @@ def test_the_plan_refuses_a_clash_and_installs_a_missing_account():
     assert missing == ["user no-such-user", "group no-such-group"]
     rows = [plan(), plan(clashes=["No."]), plan(missing_accounts=missing)]
     assert [row.state for row in rows] == ["same", "refused", "install"]
+
+
+def test_an_owner_may_be_a_number(tmp_path):
+    status = tmp_path.stat()
+    assert clashes.file_difference(str(tmp_path), {"owner": str(status.st_uid), "group": status.st_gid}) == ""
+    assert clashes.file_difference(str(tmp_path), {"owner": str(status.st_uid + 1)}) == "owner"
 
 
 def test_only_an_owner_that_no_step_creates_is_unknown():
