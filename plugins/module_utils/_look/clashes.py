@@ -89,7 +89,7 @@ def list_clashes(run: Run, wanted: dict, differs: Mapping[str, str], state: dict
         is_state = os.path.realpath(path) in map(os.path.realpath, state["directories"])
         found += find_taken(run, path, files, is_state)
         if is_state:
-            found += find_locked_out(path, rights, state["patterns"])
+            found += find_locked_out(os.path.realpath(path), rights, state["patterns"])  # chown -R follows no link
     return found
 
 

@@ -45,6 +45,12 @@ def test_a_daemon_takes_only_a_directory_that_is_its_own(tmp_path, names, option
     assert (bool(found), said in found) == (bool(said), True), found
 
 
+def test_the_remedy_names_the_directory_behind_a_link(tmp_path):
+    (tmp_path / "CURRENT").write_text("x")
+    (tmp_path / "link").symlink_to(tmp_path)
+    assert f"`chown -R no-such-user {tmp_path.resolve()}`" in find(tmp_path / "link", is_state=True)
+
+
 def test_a_file_behind_a_link_is_the_same_file(tmp_path):
     (tmp_path / "link").symlink_to(tmp_path)
     assert "are the same file" in "".join(clashes.find_same_files([f"{tmp_path}/zoo.cfg", f"{tmp_path}/link/zoo.cfg"]))
