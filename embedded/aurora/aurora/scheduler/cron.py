@@ -63,6 +63,7 @@ class Crons:
         self.zone = find_zone(scheduler.flags.cron_timezone)
         self.due: dict[str, float] = {}  # path -> the time of its next run
         self.waiting: dict[str, Fields] = {}  # path -> the template of a run that waits for the end of the run before
+        self.last_tick = time.time()
         for path in self.known:
             self.resume_runs(path)
 
@@ -72,10 +73,9 @@ class Crons:
             self.waiting[path] = stored["waiting"]
         # The former leader may have missed a run. If its clock is ahead, it may also have started the next one.
         schedule, now = parse_schedule(self.known[path]["cronSchedule"]), time.time()
-        if stored.get("due") in [
-            find_next_run(schedule, now + off, self.zone) for off in (-LATEST_START, LATEST_START)
-        ]:
-            self.due[path] = stored["due"]
+        earliest, latest = (find_next_run(schedule, now + off, self.zone) for off in (-LATEST_START, LATEST_START))
+        if stored and stored["due"] <= latest:
+            self.due[path] = max(stored["due"], earliest)
         else:
             self.plan_run(path)
 
@@ -139,8 +139,13 @@ class Crons:
                 self.scheduler.set_status(self.scheduler.make_task(template["taskConfig"], instance), "PENDING")
 
     def tick(self) -> None:
+        before, self.last_tick = self.last_tick, time.time()
+        if set_back := before - self.last_tick > LATEST_START:
+            log.warning("planning the cron jobs again, because the clock went back by %d s", before - self.last_tick)
         for path in self.known:
             try:
+                if set_back:
+                    self.plan_run(path)
                 if path in self.waiting:
                     self.start_run(path)
                 if self.due[path] <= time.time():
