@@ -5,7 +5,7 @@ import datetime
 from types import SimpleNamespace
 
 import pytest
-from aurora.scheduler import calls, cron
+from aurora.scheduler import calls, cron, pages
 from served import refusal
 from test_quotas import make_cron, make_job, ok
 from test_scheduler import report
@@ -76,7 +76,7 @@ def test_a_new_leader_starts_the_run_that_waits_once(collision):
         assert list_states(collision) == ["KILLED", "RUNNING"]
 
 
-@pytest.mark.parametrize(("late", "states"), [(-1, []), (1, ["RUNNING"]), (cron.LATEST_START + 1, [])])
+@pytest.mark.parametrize(("late", "states"), [(-1, []), (1, ["RUNNING"]), (61, []), (601, ["RUNNING"])])
 def test_a_new_leader_starts_a_run_that_has_just_become_due_once(server, clock, late, states):
     ok(server.call("scheduleCronJob", description=make_cron(schedule="*/5 * * * *")))
     clock.now += 300 + late
@@ -96,6 +96,28 @@ def test_a_new_leader_whose_clock_is_behind_repeats_no_run(server, clock):
     clock.now += 10
     server.turn()
     assert list_states(server) == ["RUNNING"]
+
+
+def test_runs_are_planned_again_after_a_wrong_clock(server, clock):
+    clock.now += 7200
+    ok(server.call("scheduleCronJob", description=make_cron(schedule="*/5 * * * *")))
+    server.turn()
+    for clock.now in (NOON, NOON + 300):
+        server.turn()
+    assert list_states(server) == ["RUNNING"]
+
+
+def test_the_page_has_only_the_latest_runs(server, monkeypatch):
+    monkeypatch.setattr(pages, "MOST_ENDED", 2)
+    ok(server.call("scheduleCronJob", description=make_cron()))
+    for _run in range(3):
+        ok(server.call("startCronJob", job=NIGHT))
+        server.turn()
+        report(server.scheduler, "TASK_FINISHED", "RUNNING")
+    for run, task in enumerate(server.scheduler.tasks("FINISHED", job=NIGHT)):
+        task["taskEvents"][-1]["timestamp"] = run
+    shown = pages.job(server.scheduler, ["www-data", "prod", "night"])
+    assert ([task["taskEvents"][-1]["timestamp"] for task in shown["ended"]], shown["ended_count"]) == ([2, 1], 3)
 
 
 def test_run_that_waits_goes_with_its_template(collision):

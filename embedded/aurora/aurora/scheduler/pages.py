@@ -17,6 +17,7 @@ Fields = dict[str, Any]
 COLUMNS = {"Pending": ("PENDING",), "Throttled": ("THROTTLED",), "Starting": ("ASSIGNED", "STARTING")}
 COLUMNS |= {"Running": ("RUNNING",), "Stopping": ("KILLING", "RESTARTING", "DRAINING")}
 COLUMNS |= {"Failed": ("FAILED", "LOST"), "Ended": ("FINISHED", "KILLED")}  # of the lists of roles and jobs
+MOST_ENDED = 100  # tasks on the page of a job
 
 
 def is_within(path: str, where: list[str]) -> bool:
@@ -76,6 +77,13 @@ def list_tasks(scheduler: Any, where: list[str]) -> list[Fields]:
     return sorted(tasks, key=lambda task: (task["assignedTask"]["instanceId"], -task["taskEvents"][-1]["timestamp"]))
 
 
+def select_latest(tasks: list[Fields]) -> list[Fields]:
+    """Return the tasks that ended last, in their order."""
+    latest = sorted(tasks, key=lambda task: task["taskEvents"][-1]["timestamp"])[-MOST_ENDED:]
+    names = {task["assignedTask"]["taskId"] for task in latest}
+    return [task for task in tasks if task["assignedTask"]["taskId"] in names]
+
+
 def job(scheduler, where):
     tasks, crons, updates_of = list_tasks(scheduler, where), list_crons(scheduler, where), updates(scheduler, where)
     active, ended = ([task for task in tasks if task["status"] in states] for states in (ACTIVE, TERMINAL))
@@ -94,7 +102,8 @@ def job(scheduler, where):
         "resources": collections.Counter(map(describe_resources, configs.values())).most_common(),
         "configurations": [describe_config(json.loads(text), instances) for text, instances in groups.items()],
         "active": active,
-        "ended": ended,
+        "ended": select_latest(ended),
+        "ended_count": len(ended),
         "reasons": scheduler.reasons,
         "crons": crons,
         "updates_of": updates_of,
