@@ -45,4 +45,4 @@
   strategy: ansible.builtin.linear
   tasks:
     - name: Unlock the cluster
-      ansible.builtin.import_tasks: _parts/tasks/unlock.yml
+      ansible.builtin.import_tasks: _parts/tasks/release_lock.yml

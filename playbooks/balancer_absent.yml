@@ -28,4 +28,4 @@
       when: ansible_facts['aurora_cluster_cluster_balancer'].ownership.deployed
 
     - name: Unlock the cluster
-      ansible.builtin.import_tasks: _parts/tasks/unlock.yml
+      ansible.builtin.import_tasks: _parts/tasks/release_lock.yml

@@ -107,7 +107,7 @@
       when: not ansible_check_mode
 
     - name: Unlock the cluster
-      ansible.builtin.import_tasks: _parts/tasks/unlock.yml
+      ansible.builtin.import_tasks: _parts/tasks/release_lock.yml
 
     - name: Fail if the drill found problems
       ansible.builtin.fail:

@@ -26,4 +26,4 @@
         tasks_from: uninstall
 
     - name: Unlock the cluster
-      ansible.builtin.import_tasks: _parts/tasks/unlock.yml
+      ansible.builtin.import_tasks: _parts/tasks/release_lock.yml

@@ -1,7 +1,7 @@
 ---
 # Imported by the playbooks that change something, with `_run_components` where it is not all of them, with `_run_operation` where it may change what
 # a daemon is (`operation` of each role's identity, in its vars/main.yml), and with `_run_restart` where members are restarted as they are.
-# A run that has something to do then holds the lock on the cluster until its last play gives it back (verify.yml, or tasks/unlock.yml);
+# A run that has something to do then holds the lock on the cluster until its last play gives it back (verify.yml, or tasks/release_lock.yml);
 # `_run_changes` says whether it has where the plan does not, and `_run_planned: false` that nothing of the plan is carried out, so that nothing in it is
 # refused. With `_run_shown: false` the plan is not shown either, because a playbook has another one.
 - name: Detect the monitoring machine

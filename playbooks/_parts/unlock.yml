@@ -6,4 +6,4 @@
   strategy: ansible.builtin.linear
   tasks:
     - name: Unlock the cluster
-      ansible.builtin.import_tasks: tasks/unlock.yml
+      ansible.builtin.import_tasks: tasks/release_lock.yml

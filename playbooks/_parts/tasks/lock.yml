@@ -1,5 +1,5 @@
 ---
-# Keeps other runs from changing the cluster until this one ends (unlock.yml). The cluster's first machine decides, whatever --limit leaves out:
+# Keeps other runs from changing the cluster until this one ends (release_lock.yml). The cluster's first machine decides, whatever --limit leaves out:
 # between two runs that begin at the same moment, and between two of other machines each. The others are told too, for the day when the first is dead.
 #
 # With `__needs_secrets: false`, a playbook also works for a controller without them.

@@ -1,6 +1,6 @@
 ---
 - name: Unlock the cluster
-  ansible.builtin.import_tasks: unlock.yml
+  ansible.builtin.import_tasks: release_lock.yml
 
 - name: Report why the run cannot continue
   ansible.builtin.fail:

@@ -452,7 +452,7 @@ def test_an_audit_needs_no_zookeeper(tmp_path):
 
 def test_the_lock_is_given_back_once_a_run_has_failed_for_all():
     """No machine is in the play any more then, and the last thing that was told was an error about that."""
-    second = yaml.safe_load((ROOT / "playbooks/_parts/tasks/unlock.yml").read_text())[1]
+    second = yaml.safe_load((ROOT / "playbooks/_parts/tasks/release_lock.yml").read_text())[1]
     known = {
         "groups": {"aurora_cluster": ["a", "b"]},
         "ansible_play_hosts_all": ["b", "c"],
@@ -497,4 +497,4 @@ def test_each_removal_holds_the_lock():
     removals = [text for text in texts if "tasks/plan_removal.yml" in text]
     assert removals
     for text in removals:
-        assert text.index("tasks/lock.yml") < text.index("tasks_from: uninstall") < text.index("tasks/unlock.yml")
+        assert text.index("tasks/lock.yml") < text.index("tasks_from: uninstall") < text.index("tasks/release_lock.yml")

@@ -51,3 +51,11 @@ def test_each_included_file_exists():
     ]
     assert PLAYBOOKS / "_parts/tasks/lock.yml" in included
     assert [path for path in included if not path.is_file()] == []
+
+
+def test_no_included_task_file_has_a_namesake_above():
+    """Ansible may look in the playbook's directory first, and then takes a play for a task."""
+    texts = [path.read_text() for path in PLAYBOOKS.glob("_parts/tasks/*.yml")]
+    names = set(re.findall(r"_tasks:(?:\s+file:)? (\w+\.yml)$", "\n".join(texts), re.MULTILINE))
+    assert "refuse.yml" in names
+    assert [name for name in names if (PLAYBOOKS / name).exists() or (PLAYBOOKS / "_parts" / name).exists()] == []
