@@ -87,13 +87,16 @@ def test_a_new_leader_starts_a_run_that_has_just_become_due_once(server, clock, 
     cron.check_runs(server.scheduler.store.tables["runs"]["www-data/prod/night"], "www-data/prod/night")
 
 
-def test_a_new_leader_whose_clock_is_behind_repeats_no_run(server, clock):
+@pytest.mark.parametrize(("behind", "new_leader"), [(5, True), (89, True), (89, False)])
+def test_a_clock_that_is_behind_repeats_no_run(server, clock, behind, new_leader):
     ok(server.call("scheduleCronJob", description=make_cron(schedule="*/5 * * * *")))
     clock.now += 300
     server.turn()
-    clock.now -= 5
-    server.scheduler.crons = cron.Crons(server.scheduler)
-    clock.now += 10
+    clock.now -= behind
+    if new_leader:
+        server.scheduler.crons = cron.Crons(server.scheduler)
+    server.turn()
+    clock.now += behind + 5
     server.turn()
     assert list_states(server) == ["RUNNING"]
 

@@ -68,14 +68,16 @@ class Crons:
             self.resume_runs(path)
 
     def resume_runs(self, path: str) -> None:
+        """Continue from the stored plan, which another leader or another clock has made."""
         stored = self.store.tables["runs"].get(path, {})
         if stored.get("waiting"):
             self.waiting[path] = stored["waiting"]
-        # The former leader may have missed a run. If its clock is ahead, it may also have started the next one.
         schedule, now = parse_schedule(self.known[path]["cronSchedule"]), time.time()
-        earliest, latest = (find_next_run(schedule, now + off, self.zone) for off in (-LATEST_START, LATEST_START))
-        if stored and stored["due"] <= latest:
-            self.due[path] = max(stored["due"], earliest)
+        upcoming = find_next_run(schedule, now, self.zone)
+        if stored and stored["due"] <= upcoming:  # a run may have been missed
+            self.due[path] = max(stored["due"], find_next_run(schedule, now - LATEST_START, self.zone))
+        elif stored and stored["due"] == find_next_run(schedule, upcoming, self.zone):  # the upcoming run has started
+            self.due[path] = stored["due"]
         else:
             self.plan_run(path)
 
@@ -145,7 +147,7 @@ class Crons:
         for path in self.known:
             try:
                 if set_back:
-                    self.plan_run(path)
+                    self.resume_runs(path)
                 if path in self.waiting:
                     self.start_run(path)
                 if self.due[path] <= time.time():
