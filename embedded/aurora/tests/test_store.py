@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 from aurora.scheduler import flags
 from conftest import words
+from kazoo.exceptions import SessionExpiredError
 from test_scheduler import KEY, SERVICE, offer
 
 ROOT = "/aurora/replicated-log"
@@ -220,9 +221,11 @@ def test_task_that_cannot_be_written_is_failed_and_others_go_on(zk, lead, aurora
 def test_write_that_arrives_after_the_election_was_left_is_refused(zk, aurora):
     node = zk.create(f"{ROOT}/lock", ephemeral=True, makepath=True)
     store = aurora.store.Store(zk, ROOT, node)
-    store.commit([(store.path("tasks", "early"), b"{}", True)])
+    store.write([(store.path("tasks", "early"), b"{}", True)])
     zk.delete(node)
-    store.commit([(store.path("tasks", "late"), b"{}", True)])
+    for changes in ([(store.path("tasks", "late"), b"{}", True)], []):
+        with pytest.raises(SessionExpiredError, match="lock was deleted"):
+            store.write(changes)
     assert list(stored(zk)) == ["early"]
 
 
