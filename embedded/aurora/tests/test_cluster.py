@@ -431,6 +431,23 @@ def test_kill_ends_even_a_stubborn_task(cluster):
     )
 
 
+@pytest.mark.parametrize("kind", ["member_", "__lock__"])
+def test_a_leader_whose_znode_is_deleted_exits(cluster, aurora, kind):
+    name = kind.strip("_")
+    url = cluster.start_scheduler(
+        name, "127.0.0.16", serverset_path=f"/{name}", native_log_zk_group_path=f"/{name}-log"
+    )
+    until("it leads", lambda: get(f"{url}/leaderhealth")[0] == 200)
+    zk = aurora.zookeeper.connect(cluster.zk)
+    try:
+        [node] = until("it has the znode", lambda: [node for node in zk.get_children(f"/{name}") if kind in node])
+        zk.delete(f"/{name}/{node}")
+    finally:
+        zk.stop()
+    assert cluster.processes.pop(name).wait(50) == 1
+    assert f"{node} was deleted" in (cluster.base / f"{name}.log").read_text()
+
+
 def test_lost_zookeeper_ends_the_leader(cluster):
     url = cluster.start_scheduler(
         "fourth",

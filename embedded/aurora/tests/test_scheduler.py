@@ -7,10 +7,11 @@ import socket
 import struct
 import threading
 import time
+from types import SimpleNamespace
 
 import pytest
 from aurora.common import mesos
-from aurora.scheduler import flags, updates
+from aurora.scheduler import flags, main, updates
 from aurora.scheduler.task_table import TaskTable
 from conftest import words
 
@@ -416,6 +417,16 @@ def test_second_loss_in_a_row_waits(scheduler):
         launch(scheduler)
         report(scheduler, "TASK_LOST", "RUNNING")
         assert len(scheduler.tasks(*states)) == 1
+
+
+def test_a_blocked_log_does_not_keep_the_session_open(monkeypatch):
+    blocked, steps = threading.Event(), []
+    monkeypatch.setattr(main.log, "error", lambda *_words: blocked.wait(60) or steps.append("waited for the log"))
+    monkeypatch.setattr(main.os, "_exit", steps.append)
+    zk = SimpleNamespace(connected=True, stop=lambda: steps.append("closed"))
+    main.Program.leave(SimpleNamespace(exit_code=None, zk=zk), "a signal", 0)
+    blocked.set()
+    assert steps == ["closed", 0]
 
 
 def test_restart_of_a_task_that_never_ran_does_not_wait(scheduler):

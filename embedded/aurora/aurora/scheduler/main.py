@@ -11,6 +11,7 @@ import subprocess
 import sys
 import threading
 import time
+from collections.abc import Callable
 from pathlib import Path
 
 from kazoo.client import KazooState
@@ -22,6 +23,12 @@ from . import api, flags, security, store
 from .scheduler import Scheduler
 
 log = logging.getLogger("main")
+
+
+def run_at_most(seconds: float, action: Callable[[], object]) -> None:
+    thread = threading.Thread(target=action, daemon=True)
+    thread.start()
+    thread.join(seconds)
 
 
 class Program:
@@ -45,13 +52,20 @@ class Program:
         # Closing the session makes other threads fail, and they call this too. The first reason decides the exit code.
         if self.exit_code is None:
             self.exit_code = code
-            log.error("exiting: %s", reason)
+            run_at_most(1, lambda: log.error("exiting: %s", reason))  # the log may be blocked
         self.state = "DEAD"
         if self.zk and self.zk.connected:  # closing the session lets another scheduler lead at once
-            closing = threading.Thread(target=self.zk.stop, daemon=True)
-            closing.start()
-            closing.join(3)
+            run_at_most(3, self.zk.stop)
         os._exit(self.exit_code)
+
+    def require_znode(self, path: str) -> None:
+        """Exit when somebody deletes one of the leader's znodes: another scheduler may lead, or clients find none."""
+
+        def look(_data: bytes | None, status: object) -> None:
+            if status is None and self.state != "DEAD":
+                self.leave(f"Lost leadership: the znode {path} was deleted")
+
+        self.zk.DataWatch(path, look)
 
     def watch_session(self, state):
         """Somebody else may lead once the session is over, which ends unseen where no server answers."""
@@ -83,7 +97,8 @@ class Program:
         self.state = "LEADER_AWAITING_REGISTRATION"
         leads = json.dumps({"host": self.host}).encode()  # which keeps recovery-tool from it
         group = options.native_log_zk_group_path
-        self.zk.create(f"{group}/leader_", leads, ephemeral=True, sequence=True, makepath=True)
+        self.require_znode(f"{lock.path}/{lock.node}")
+        self.require_znode(self.zk.create(f"{group}/leader_", leads, ephemeral=True, sequence=True, makepath=True))
         store.claim(self.zk, options.serverset_path, self.zk.default_acl)
         saved = store.Store(self.zk, group, f"{lock.path}/{lock.node}")
         log.info("elected leader; loaded %d tasks", len(saved.tasks))
@@ -95,7 +110,7 @@ class Program:
         endpoint = {"host": self.host, "port": self.port}
         member = {"serviceEndpoint": endpoint, "additionalEndpoints": {options.serverset_endpoint_name: endpoint}}
         data = json.dumps({**member, "status": "ALIVE"}).encode()
-        self.zk.create(f"{options.serverset_path}/member_", data, ephemeral=True, sequence=True)
+        self.require_znode(self.zk.create(f"{options.serverset_path}/member_", data, ephemeral=True, sequence=True))
         while time.monotonic() - elected < options.max_leading_duration:
             with scheduler.changing():
                 scheduler.tick()
