@@ -78,7 +78,7 @@ def find_taken(run: Run, path: str, own_paths: list[str], has_own_check: bool) -
         yield f"{path} contains other files, {remedy}"
 
 
-def list_clashes(run: Run, wanted: dict, differs: Mapping[str, str], state: dict) -> list[str]:
+def list_clashes(run: Run, wanted: dict, differs: Mapping[str, str], state: dict, is_deployed: bool) -> list[str]:
     """Return an error for each clash of one daemon. wanted: path -> rights, with sha256 for a file. state: the option of component_facts."""
     files = [path for path, file in wanted.items() if "sha256" in file]
     found = [*find_same_files(files)]
@@ -88,7 +88,9 @@ def list_clashes(run: Run, wanted: dict, differs: Mapping[str, str], state: dict
             continue
         is_state = os.path.realpath(path) in map(os.path.realpath, state["directories"])
         found += find_taken(run, path, files, is_state)
-        if is_state:
+        # A new machine with an old disk has no user yet. The installation usually gives the user the number that the data has.
+        awaits_user = not is_deployed and any(_name_missing({"owner": rights["owner"]}))
+        if is_state and not awaits_user:
             found += find_locked_out(os.path.realpath(path), rights, state["patterns"])  # chown -R follows no link
     return found
 
