@@ -6,6 +6,7 @@ from __future__ import annotations
 import gc
 import os
 import sys
+from pathlib import Path
 
 import pytest
 from ansible.plugins.loader import init_plugin_loader
@@ -30,9 +31,10 @@ marked = False  # whether the test that runs now may start Ansible
 
 
 @pytest.hookimpl(tryfirst=True)
-def pytest_runtest_setup(item):
+def pytest_runtest_protocol(item):
+    """Unlike the hook for a test's setup, this one also sees the tests of other directories, which need no marker."""
     global marked  # noqa: PLW0603
-    marked = item.get_closest_marker("ansible") is not None
+    marked = item.get_closest_marker("ansible") is not None or Path(__file__).parent not in item.path.parents
 
 
 def only_where_marked(event: str, arguments: tuple) -> None:
