@@ -48,14 +48,17 @@ COMMANDS = {
     "job status --brief": False,
     "job status": True,
 }
-SECTION = """`aurora job inspect` takes {now:.2f} s of processor time. Divided by that of release 1.0.0, this is {ratio:.2f}. Both clients come from their Debian packages.
+SECTION = """`aurora job inspect` takes {now:.2f} s of processor time. Divided by that of release 1.0.0, this is {ratio:.2f}.
+Both clients come from their Debian packages.
 
-The table is for a service with {instances} instances, which restarts have given more and more ended tasks. It counts the client and the embedded scheduler. The observer has `tls`.
+The table is for a service with {instances} instances, which restarts have given more and more ended tasks.
+It counts the client and the embedded scheduler. The observer has `tls`.
 
 {table}
 
 `job status` prints every ended task, so its figures are those for one printed task.
-Aurora's API cannot select the latest ended task. So `task logs` and `job status --brief` fetch all ended tasks of a job that is no running service, such as a cron job.
+Aurora's API cannot select the latest ended task.
+So `task logs` and `job status --brief` fetch all ended tasks of a job that is no running service, such as a cron job.
 Nor can it count an instance's failures, so `job status --brief` fetches a service's failed tasks.
 After an update, `--previous` does the same for its instances. By default, a scheduler keeps 100 ended tasks of a job, and any further ones for an hour.
 """

@@ -55,11 +55,13 @@ aurora job killall $key >/dev/null
 SECTION = """{table}
 
 - The cluster has `tls` and the embedded scheduler. Packages come from a cache on the same computer.
-- **Shell provisioner**: `tests/bench/provision.sh`, run on the same six machines one after another, as Vagrant does. It gets the list of the packages that the first
-  deployment installed, and the measurement fails if a machine ends with other packages. It sets up no passwords and no TLS.
+- **Shell provisioner**: `tests/bench/provision.sh`, run on the same six machines one after another, as Vagrant does.
+  It gets the list of the packages that the first deployment installed, and the measurement fails if a machine ends with other packages.
+  It sets up no passwords and no TLS.
 - **Empty tasks**: a playbook that asks each machine as often as the run without changes does, and does nothing else. No playbook can be faster.
 - **To RUNNING**: from the start of the client to the scheduler's record of that state. `aurora job list` shows what the client's start and one call take.
-- **`make up`** creates the machines, deploys a cluster without `tls` and with a balancer, and runs Hello World. The packages and the machines' image exist already.
+- **`make up`** creates the machines, deploys a cluster without `tls` and with a balancer, and runs Hello World.
+  The packages and the machines' image exist already.
 """
 
 

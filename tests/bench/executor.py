@@ -47,8 +47,9 @@ HEAD = (
 )
 SECTION = """{table}
 
-The executor comes from the Debian package, and a stand-in for an agent gives it a task. The memory is the executor's proportional set size, without the task and without
-Mesos' helper process. Each figure is the median of five. The role `aurora_scheduler` reserves 48 MB for this executor.
+The executor comes from the Debian package, and a stand-in for an agent gives it a task.
+The memory is the executor's proportional set size, without the task and without Mesos' helper process.
+Each figure is the median of five. The role `aurora_scheduler` reserves 48 MB for this executor.
 """
 
 

@@ -68,7 +68,7 @@ def ask(connection: http.client.HTTPConnection, method: str, path: str) -> tuple
 
 def read_pages(path: str) -> set[str]:
     with contextlib.closing(connect(CLUSTER.addresses["devtools1"])) as connection:
-        return {ask(connection, "GET", path)[1] for _ in range(6)}
+        return {ask(connection, "GET", path)[1] for _attempt in range(6)}
 
 
 def count_orders() -> int:

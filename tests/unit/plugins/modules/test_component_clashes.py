@@ -15,11 +15,12 @@ OTHER = {"owner": "no-such-user", "group": "no-such-group", "mode": "0750"}
 FILE = {"sha256": "0"}
 
 
-def find(directory, wanted=(), package="", is_state=False, is_deployed=True, rights=OTHER):
+def find(directory, wanted=(), package="", is_state=False, is_deployed=True, owner=OTHER["owner"]):
     def search(_command):
         return (0, f"{package}: {directory}\n", "") if package else (1, "", "no path found")
 
     state = {"directories": [str(directory)] if is_state else [], "patterns": ["CURRENT"]}
+    rights = {**OTHER, "owner": owner}
     files = {str(directory / name): FILE for name in wanted}
     found = clashes.list_clashes(
         search, {str(directory): rights, **files}, {str(directory): "owner"}, state, is_deployed
@@ -39,7 +40,7 @@ def find(directory, wanted=(), package="", is_state=False, is_deployed=True, rig
         (["notes", "scheduler-backup-2026-01-01-00-00"], {}, ""),
         (["CURRENT"], {"is_state": True}, "does not own its data"),
         (["CURRENT"], {"is_state": True, "is_deployed": False}, ""),
-        (["CURRENT"], {"is_state": True, "is_deployed": False, "rights": {"owner": "daemon"}}, "does not own its data"),
+        (["CURRENT"], {"is_state": True, "is_deployed": False, "owner": "daemon"}, "does not own its data"),
     ],
 )
 def test_a_daemon_takes_only_a_directory_that_is_its_own(tmp_path, names, options, said):
