@@ -4,8 +4,8 @@
   ansible.builtin.import_playbook: _parts/inventory.yml
 
 - name: Write the settings for a user's clients
-  # In a cluster without schedulers, the first machine reports the error.
-  hosts: aurora_scheduler:aurora_cluster[0]
+  # In a cluster without schedulers, the first machine reports the error. Ansible would warn of a missing group.
+  hosts: "{{ 'aurora_scheduler:' if 'aurora_scheduler' in groups | default({}) else '' }}aurora_cluster[0]"
   gather_facts: false
   strategy: ansible.builtin.linear
   any_errors_fatal: true
