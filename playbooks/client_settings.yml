@@ -5,7 +5,7 @@
 
 - name: Write the settings for a user's clients
   # In a cluster without schedulers, the first machine reports the error. Ansible would warn of a missing group.
-  hosts: "{{ 'aurora_scheduler:' if 'aurora_scheduler' in groups | default({}) else '' }}aurora_cluster[0]"
+  hosts: "{{ 'aurora_scheduler:' if 'aurora_scheduler' in groups else '' }}aurora_cluster[0]"
   gather_facts: false
   strategy: ansible.builtin.linear
   any_errors_fatal: true
