@@ -15,16 +15,15 @@ OTHER = {"owner": "no-such-user", "group": "no-such-group", "mode": "0750"}
 FILE = {"sha256": "0"}
 
 
-def find(directory, wanted=(), package="", is_state=False, is_deployed=True, owner=OTHER["owner"]):
+def find(directory, wanted=(), package="", is_state=False, is_deployed=True, owner=OTHER["owner"], daemon=None):
     def search(_command):
         return (0, f"{package}: {directory}\n", "") if package else (1, "", "no path found")
 
     state = {"directories": [str(directory)] if is_state else [], "patterns": ["CURRENT"]}
     rights = {**OTHER, "owner": owner}
     files = {str(directory / name): FILE for name in wanted}
-    found = clashes.list_clashes(
-        search, {str(directory): rights, **files}, {str(directory): "owner"}, state, is_deployed
-    )
+    daemon = daemon or {"differs": {str(directory): "owner"}, "active": True}
+    found = clashes.list_clashes(search, {str(directory): rights, **files}, daemon, state, is_deployed)
     return " ".join(found)
 
 
@@ -41,6 +40,9 @@ def find(directory, wanted=(), package="", is_state=False, is_deployed=True, own
         (["CURRENT"], {"is_state": True}, "does not own its data"),
         (["CURRENT"], {"is_state": True, "is_deployed": False}, ""),
         (["CURRENT"], {"is_state": True, "is_deployed": False, "owner": "daemon"}, "does not own its data"),
+        (["CURRENT"], {"is_state": True, "daemon": {"differs": {}, "active": False}}, "does not own its data"),
+        (["CURRENT"], {"is_state": True, "daemon": {"differs": {}, "active": True}}, ""),
+        (["notes"], {"daemon": {"differs": {}, "active": False}}, ""),
     ],
 )
 def test_a_daemon_takes_only_a_directory_that_is_its_own(tmp_path, names, options, said):
