@@ -86,3 +86,16 @@ def test_check_mode_shows_the_plan_and_keeps_nothing(tmp_path, port):
     result = plan(tmp_path, port, {}, "--check")
     assert "www-data/prod/web  move   1 task will be restarted" in result.stdout, result.stdout + result.stderr
     assert not (tmp_path / "saved").exists()
+
+
+def test_an_inventory_without_a_scheduler_is_refused(tmp_path):
+    here = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
+    groups = {"zookeeper": {"hosts": {"localhost": here}}}
+    (tmp_path / "inventory.yml").write_text(yaml.safe_dump({"aurora_cluster": {"children": groups}}))
+    result = run_ansible(
+        ["ansible-playbook", "-i", tmp_path / "inventory.yml", "playbooks/replace_scheduler.yml", "--check"],
+        cwd=ROOT,
+        env={**os.environ, "ANSIBLE_NOCOLOR": "1"},
+    )
+    assert result.returncode != 0
+    assert "There is no scheduler to replace" in result.stdout + result.stderr
