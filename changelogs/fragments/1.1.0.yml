@@ -35,6 +35,8 @@ minor_changes:
   - A key in ``<role>_options`` stays valid when a later release adds a variable for it, unless the inventory sets both.
   - A fresh clone works without ``make``, and Python 3.14 is supported. ``make test`` needs no root; ``make test-all`` runs all that it ran before.
 bugfixes:
+  - With ``tls``, Mesos no longer loses messages between its daemons. Before, a busy cluster could stay without a leading master for minutes.
+    The package ``mesos`` 1.11.0-5 sends no session tickets, and another Mesos uses TLS 1.2.
   - "``aurora job restart`` and ``aurora_job`` watch each batch, stop at the first failure, and fail. Before, a restart could end all instances and succeed."
   - An empty selection no longer means everything. Before, ``aurora-admin prune_tasks`` without a match made the upstream scheduler delete all tasks.
   - Commands no longer report success without their result. That happened with ``--wait-until`` and a failed job, with a cron run that was dropped,

@@ -18,6 +18,31 @@ static const char *const names[COUNT] = {
 #undef SSL_SHIM
 };
 
+static void *find_function(const char *name) {
+  static void *ssl, *crypto;
+  void *function = 0;
+  if (!crypto) crypto = dlopen("libcrypto.so.3", RTLD_LAZY | RTLD_LOCAL);
+  if (!ssl) ssl = dlopen("libssl.so.3", RTLD_LAZY | RTLD_LOCAL);
+  if (crypto) function = dlsym(crypto, name);
+  if (!function && ssl) function = dlsym(ssl, name);
+  if (!function) {
+    fprintf(stderr, "mesos: OpenSSL's function %s is not available\n", name);
+    abort();
+  }
+  return function;
+}
+
+/* Mesos often sends one message and closes the connection. In TLS 1.3, the receiver sends session tickets after the
+ * handshake. A ticket for a closed socket resets the connection, and the receiver then drops the unread message.
+ * Mesos never resumes a session, so it needs no tickets. */
+static void *create_context(const void *method) {
+  void *(*create)(const void *) = find_function("SSL_CTX_new");
+  int (*set_tickets)(void *, size_t) = find_function("SSL_CTX_set_num_tickets");
+  void *context = create(method);
+  if (context) set_tickets(context, 0);
+  return context;
+}
+
 /* Initialisation and locking are OpenSSL 3's own business now. */
 static long zero(void) { return 0; }
 static long one(void) { return 1; }
@@ -33,6 +58,7 @@ static const struct { const char *name, *renamed; void *function; } moved[] = {
     {"CRYPTO_set_dynlock_lock_callback", 0, zero},
     {"CRYPTO_set_dynlock_destroy_callback", 0, zero},
     {"CRYPTO_free", 0, free},
+    {"SSL_CTX_new", 0, create_context},
     {"SSLv23_method", "TLS_method", 0},
     {"SSL_state", "SSL_get_state", 0},
     {"SSL_get_peer_certificate", "SSL_get1_peer_certificate", 0},
@@ -45,7 +71,6 @@ static const struct { const char *name, *renamed; void *function; } moved[] = {
 };
 
 __attribute__((visibility("hidden"), used)) void *mesos_ssl_resolve(long i) {
-  static void *ssl, *crypto;
   const char *name = names[i];
   void *function = 0;
   for (size_t k = 0; k < sizeof moved / sizeof *moved; k++)
@@ -54,17 +79,7 @@ __attribute__((visibility("hidden"), used)) void *mesos_ssl_resolve(long i) {
       if (moved[k].renamed) name = moved[k].renamed;
       break;
     }
-  if (!function) {
-    if (!crypto) crypto = dlopen("libcrypto.so.3", RTLD_LAZY | RTLD_LOCAL);
-    if (!ssl) ssl = dlopen("libssl.so.3", RTLD_LAZY | RTLD_LOCAL);
-    if (crypto) function = dlsym(crypto, name);
-    if (!function && ssl) function = dlsym(ssl, name);
-  }
-  if (!function) {
-    fprintf(stderr, "mesos: OpenSSL's function %s is not available\n", names[i]);
-    abort();
-  }
-  return mesos_ssl_slots[i] = function;
+  return mesos_ssl_slots[i] = function ? function : find_function(name);
 }
 
 /* The index arrives in r11; every register that may carry an argument (and al, for varargs) survives. */

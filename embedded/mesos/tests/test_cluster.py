@@ -1,18 +1,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A real master and agent: registration, tasks and their sandboxes, restart, TLS."""
+"""A real master and agent: registration, tasks and their sandboxes, restart."""
 
 import base64
 import http.server
 import json
 import signal
-import ssl
 import subprocess
 import tarfile
 import threading
 import urllib.request
 
 import pytest
-from conftest import ADDRESS, Daemon, clean_environment, daemon, free_port, wait_for
+from conftest import ADDRESS, clean_environment, wait_for
 
 
 def test_the_agent_offers_what_it_was_given(cluster):
@@ -151,39 +150,3 @@ def test_a_command_inside_a_running_task_streams_its_output(cluster):
         with urllib.request.urlopen(request, timeout=50) as response:
             output = response.read()
         assert base64.b64encode(b"from inside\n") in output
-
-
-def test_tls_goes_through_to_the_system_openssl(root, tmp_path):
-    subprocess.run(
-        [
-            *("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", f"/CN={ADDRESS}", "-days", "2"),
-            *(
-                "-addext",
-                f"subjectAltName=IP:{ADDRESS}",
-                "-keyout",
-                tmp_path / "key.pem",
-                "-out",
-                tmp_path / "cert.pem",
-            ),
-        ],
-        check=True,
-        capture_output=True,
-    )
-    port = free_port()
-    command = [daemon(root, "mesos-master"), f"--ip={ADDRESS}", f"--port={port}", "--registry=in_memory"]
-    settings = {
-        "LIBPROCESS_SSL_ENABLED": "true",
-        "LIBPROCESS_SSL_KEY_FILE": f"{tmp_path}/key.pem",
-        "LIBPROCESS_SSL_CERT_FILE": f"{tmp_path}/cert.pem",
-    }
-    master = Daemon("tls", [*command, f"--hostname={ADDRESS}"], tmp_path, settings)
-    try:
-        context = ssl.create_default_context(cafile=str(tmp_path / "cert.pem"))
-
-        def version():
-            with urllib.request.urlopen(f"https://{ADDRESS}:{port}/version", timeout=50, context=context) as response:
-                return json.load(response)["version"]
-
-        assert wait_for("the master answers over TLS", version) == "1.11.0"
-    finally:
-        master.stop()

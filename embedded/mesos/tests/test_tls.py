@@ -1,0 +1,77 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A real master with TLS, through the system's OpenSSL."""
+
+import json
+import socket
+import ssl
+import subprocess
+import urllib.request
+
+import pytest
+from conftest import ADDRESS, Daemon, daemon, free_port, wait_for
+
+MESSAGE = (
+    "POST /master/mesos.internal.UnregisterSlaveMessage HTTP/1.1\r\n"
+    f"Libprocess-From: test@{ADDRESS}:1\r\nConnection: Keep-Alive\r\nHost: \r\nContent-Length: 5\r\n\r\n"
+    "\n\x03\n\x01a"  # the id of an agent that does not exist
+).encode()
+
+
+class Master:
+    def __init__(self, certificate):
+        self.port, self.context = free_port(), ssl.create_default_context(cafile=str(certificate))
+
+    def get(self, path):
+        with urllib.request.urlopen(f"https://{ADDRESS}:{self.port}{path}", timeout=50, context=self.context) as answer:
+            return json.load(answer)
+
+    def connect(self):
+        plain = socket.create_connection((ADDRESS, self.port), timeout=50)
+        plain.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        return self.context.wrap_socket(plain, server_hostname=ADDRESS)
+
+
+@pytest.fixture(scope="module")
+def master(root, tmp_path_factory):
+    directory = tmp_path_factory.mktemp("tls")
+    key, certificate = directory / "key.pem", directory / "cert.pem"
+    subprocess.run(
+        [
+            *("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", f"/CN={ADDRESS}", "-days", "2"),
+            *("-addext", f"subjectAltName=IP:{ADDRESS}", "-keyout", key, "-out", certificate),
+        ],
+        check=True,
+        capture_output=True,
+    )
+    found = Master(certificate)
+    command = [daemon(root, "mesos-master"), f"--ip={ADDRESS}", f"--port={found.port}", "--registry=in_memory"]
+    settings = {
+        "LIBPROCESS_SSL_ENABLED": "true",
+        "LIBPROCESS_SSL_KEY_FILE": str(key),
+        "LIBPROCESS_SSL_CERT_FILE": str(certificate),
+    }
+    process = Daemon("tls", [*command, f"--hostname={ADDRESS}"], directory, settings)
+    try:
+        wait_for("the master leads, over TLS", lambda: found.get("/state")["leader"])
+        yield found
+    finally:
+        process.stop()
+
+
+def test_tls_goes_through_to_the_system_openssl(master):
+    assert master.get("/version")["version"] == "1.11.0"
+
+
+def test_the_master_sends_no_session_ticket(master):
+    with master.connect() as connection:
+        connection.sendall(b"GET /version HTTP/1.1\r\nHost: \r\n\r\n")
+        assert connection.recv(12) == b"HTTP/1.1 200"  # a ticket would have come before it
+        assert (connection.version(), connection.session.has_ticket) == ("TLSv1.3", False)
+
+
+def test_a_message_arrives_although_its_sender_has_closed(master):
+    """A replica of the log sends its request for a promise in this way, and never repeats it."""
+    for _time in range(200):
+        with master.connect() as connection:
+            connection.sendall(MESSAGE)
+    wait_for("all messages", lambda: master.get("/metrics/snapshot")["master/messages_unregister_slave"] == 200)
