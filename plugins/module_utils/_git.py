@@ -30,6 +30,8 @@ def run_git(top: str, *arguments: str) -> str | None:
     # A hook's variables name the hook's repository.
     environment = {name: value for name, value in os.environ.items() if not name.startswith("GIT_")}
     try:
+        # Plugins call this too, and they have no module's run_command.
+        # pylint: disable-next=ansible-bad-function
         done = subprocess.run([*command, *arguments], cwd=top, env=environment, capture_output=True, check=True)
     except (OSError, subprocess.CalledProcessError):
         return None
