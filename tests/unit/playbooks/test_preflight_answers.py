@@ -30,6 +30,33 @@ def test_machines_that_do_not_answer_are_all_named(preflight):
         assert f"does not answer at 127.0.0.{number} (" in line
 
 
+def test_the_reason_of_an_ssh_that_is_slow_to_end_is_named(preflight, tmp_path):
+    """On a busy controller, ssh has closed its input but not yet ended when Ansible sends the module."""
+    ssh = tmp_path / "ssh"
+    ssh.write_text(
+        "#!/bin/sh\n"
+        f"if mkdir '{tmp_path}/slow' 2>/dev/null; then exec <&-; sleep 2; else cat >/dev/null; fi\n"
+        "echo 'Host key verification failed.' >&2\n"
+        "exit 255\n"
+    )
+    ssh.chmod(0o755)
+
+    def change(groups):
+        for group in groups.values():
+            group["vars"] = {
+                "ansible_ssh_executable": str(ssh),
+                "ansible_pipelining": True,
+                "ansible_become": False,
+                "ansible_python_interpreter": sys.executable,
+            }
+
+    lines = problems_in(preflight(change))
+    assert (tmp_path / "slow").exists()
+    assert len(lines) == len(COMPONENTS)
+    for line in lines:
+        assert "(Host key verification failed.)" in line
+
+
 def test_an_inventory_of_names_that_are_in_dns(preflight):
     def change(groups):
         for group in groups.values():
