@@ -60,5 +60,6 @@ bugfixes:
     A single role refuses invalid values and a changed data directory, and fails if another program answers on its port.
     The plan refuses a file or unit option that replaces the role's settings, and a directory that a daemon would take from others.
     A backslash or a letter outside ASCII in ``zookeeper_options`` reaches ZooKeeper unchanged.
+  - On a busy controller, preflight names the reason of a failed SSH login, and no longer only "Broken pipe".
   - Both cloud roles refuse a variable that would have no effect. On CloudStack, an offering's name is looked up in the machine's zone.
   - A task's metrics above 10 MB, and a scheduler's backup above 1024 MB, are refused before they fill the memory.
