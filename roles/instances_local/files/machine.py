@@ -9,6 +9,7 @@ clean    ends ssh connections, kills what is left in the machines' cgroups and r
 from __future__ import annotations
 
 import argparse
+import contextlib
 import os
 import pathlib
 import re
@@ -24,6 +25,9 @@ BASE = "aurora-cluster"
 # What a Mesos agent inside works with, and systemd's own tree. The other controllers stay the host's.
 CONTROLLERS = ("memory", "cpu", "cpuacct", "freezer", "name=systemd")
 CPU_PERIOD = 100000
+# The file of a cgroup's weight in version 1 and in version 2, and the weight of one process.
+WEIGHTS = {"cpu.shares": 1024, "cpu.weight": 100}
+MOST_WEIGHED = 100  # machines; version 2 takes no higher weight
 # How systemd-nspawn ends when the machine asks to be started again.
 REBOOT = 133
 
@@ -109,6 +113,18 @@ def limit_unified(root: pathlib.Path, group: str, limits: dict[str, object]) -> 
             write(root / group / name, value)
 
 
+def weigh_machines(root: pathlib.Path) -> None:
+    """Let each machine weigh as much as one process. By default, all machines would share the weight of their common parent."""
+    base = root / BASE
+    with contextlib.suppress(OSError):  # a set that is removed meanwhile weighs the others again
+        machines = {path: len(list(path.glob("*/cgroup.procs"))) for path in base.iterdir() if path.is_dir()}
+        machines[base] = sum(machines.values())
+        for directory, count in machines.items():
+            for name, weight in WEIGHTS.items():
+                if count and (directory / name).exists():
+                    write(directory / name, weight * min(count, MOST_WEIGHED))
+
+
 def enter_cgroups(group: str, memory: str, cpus: float, under_systemd: bool) -> None:
     """Move into a cgroup of our own in every tree, and limit it. What systemd already did for the unit stays."""
     mounted = mounted_hierarchies()
@@ -127,6 +143,7 @@ def enter_cgroups(group: str, memory: str, cpus: float, under_systemd: bool) -> 
         elif controller == "cpu":
             write(directory / "cpu.cfs_period_us", CPU_PERIOD)
             write(directory / "cpu.cfs_quota_us", quota)
+        weigh_machines(root)
         (directory / "cgroup.procs").write_text(f"{os.getpid()}\n", encoding="ascii")
 
 
@@ -167,6 +184,8 @@ def clean_cgroups(group: str, seconds: float = 15) -> None:
             except OSError:
                 break  # other machines are still in it
             parent = parent.parent
+    for root in mounted_hierarchies().values():
+        weigh_machines(root)
 
 
 def seed(arguments: argparse.Namespace, upper: pathlib.Path) -> None:

@@ -271,3 +271,12 @@ def test_a_machine_gets_version_2_once_its_systemd_needs_it(tmp_path):
     assert not machine.refuses_version_1(tmp_path)
     release.write_text('NAME="Debian GNU/Linux"\nVERSION_ID="13"\n')
     assert machine.refuses_version_1(tmp_path)
+
+
+def test_each_machine_weighs_as_much_as_a_process(tmp_path, enter):
+    cpu = version_1(tmp_path, "cpu.cfs_period_us", "cpu.cfs_quota_us", "cpu.shares")
+    for other in ("blue/second", "green/box"):
+        (cpu / "aurora-cluster" / other).mkdir()
+    enter({"cpu": cpu})
+    shares = [int((cpu / "aurora-cluster" / name / "cpu.shares").read_text()) for name in ("", "blue", "green")]
+    assert shares == [3072, 2048, 1024]
