@@ -187,7 +187,7 @@ class Cluster:
             process.kill()  # one that does not end would take part in the tests that follow
 
     def start_zookeeper(self, more=""):
-        (self.base / "zk").mkdir()
+        (self.base / "zk").mkdir(exist_ok=True)
         (self.base / "zoo.cfg").write_text(
             f"tickTime=500\ndataDir={self.base}/zk\nclientPortAddress=127.0.0.1\n"
             f"clientPort={self.zk.rpartition(':')[2]}\nadmin.enableServer=false\n{more}"

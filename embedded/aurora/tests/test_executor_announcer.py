@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tasks as services that others find in ZooKeeper."""
 
+import contextlib
 import json
 import multiprocessing
 import queue
+import shutil
 import socket
 import subprocess
 import threading
@@ -15,6 +17,7 @@ import pytest
 from aurora.executor import job, reports, task
 from aurora.executor.settings import Register, Settings, parse
 from conftest import Cluster, free_port, until
+from kazoo.exceptions import NoNodeError
 
 
 @pytest.fixture
@@ -44,7 +47,7 @@ def announce(aurora, zookeeper):
         given, late = job.read(json.dumps(assigned).encode(), "h"), queue.SimpleQueue()
         found = announcer.Announcement(given, register or Register(zookeeper.zk), late.put)
         made.append(found)
-        return SimpleNamespace(leave=found.leave, client=found.client, late=late)
+        return SimpleNamespace(leave=found.leave, client=found.client, late=late, set_failing=found.set_failing)
 
     yield run
     for found in made:
@@ -168,6 +171,56 @@ def test_file_of_logins_is_read_as_people_save_it(tmp_path, encoding):
 SOON = {"health_check_config": {"initial_interval_secs": 0.3}}
 
 
+@pytest.mark.parametrize("drops_packets", [True, False], ids=["cut off", "frozen"])
+def test_one_silent_server_fails_no_task(zk, announce, zookeeper, monkeypatch, drops_packets):
+    monkeypatch.setattr("random.shuffle", lambda _servers: None)  # so the silent server is asked first
+    with socket.create_server(("127.0.0.1", 0), backlog=0) as silent, socket.socket() as filler:
+        if drops_packets:
+            filler.connect(silent.getsockname())
+        port = silent.getsockname()[1]
+        service = announce(Register(f"127.0.0.1:{port},{zookeeper.zk},{zookeeper.zk}", f"/{port}"), **SOON)
+        until("it is announced", lambda: zk.exists(f"/{port}/www/prod/web") or not service.late.empty())
+        assert service.late.empty()
+
+
+@pytest.mark.slow
+def test_tasks_are_announced_in_a_zookeeper_that_was_restored_to_older_data(announce, aurora, installed, tmp_path):
+    def list_marks(name):
+        path = f"/{name}/www/prod/web"
+        with contextlib.suppress(NoNodeError):
+            return ["starting" in member for member in members(reader, path)]
+
+    with contextlib.ExitStack() as stack:
+        own = stack.enter_context(contextlib.closing(Cluster(tmp_path, installed)))
+        own.start_zookeeper()
+        stack.callback((reader := aurora.zookeeper.connect(own.zk)).stop)
+        same, changed = announce(Register(own.zk, "/same")), announce(Register(own.zk, "/changed"))
+        until("both are announced", lambda: list_marks("same") and list_marks("changed"))
+        shutil.copytree(tmp_path / "zk", tmp_path / "backup")
+        for _change in range(200):  # more than the restored server will make
+            reader.set("/same", b"")
+        changed.set_failing(True)
+        announce(Register(own.zk, "/late"))
+        until("both are written", lambda: list_marks("changed") == [True] and list_marks("late"))
+        same.client.exists("/")
+        reader.stop()
+        own.stop("zookeeper")
+        shutil.rmtree(tmp_path / "zk")
+        (tmp_path / "backup").rename(tmp_path / "zk")
+        own.start_zookeeper()
+        reader.start(200)
+        until("the unchanged task is connected", lambda: same.client.connected)
+        until(
+            "each is there once", lambda: [*map(list_marks, ("same", "changed", "late"))] == [[False], [True], [False]]
+        )
+
+
+@pytest.fixture
+def impatient(monkeypatch):
+    monkeypatch.setattr("aurora.executor.announcer.ENTER", 0)
+
+
+@pytest.mark.usefixtures("impatient")
 def test_zookeeper_that_nobody_reaches_is_told_in_time(announce):
     place = f"127.0.0.1:{free_port()}"
     assert (
@@ -176,6 +229,7 @@ def test_zookeeper_that_nobody_reaches_is_told_in_time(announce):
     )
 
 
+@pytest.mark.usefixtures("impatient")
 def test_zookeeper_that_is_silent_is_told_in_time(announce, monkeypatch):
     from aurora.executor import announcer
 
@@ -185,6 +239,7 @@ def test_zookeeper_that_is_silent_is_told_in_time(announce, monkeypatch):
         assert announce(Register(place), **SOON).late.get(timeout=50) == f"ZooKeeper {place} did not respond."
 
 
+@pytest.mark.usefixtures("impatient")
 def test_zookeeper_without_room_for_more_connections_says_so(announce, aurora, installed, tmp_path):
     """It takes 60 from one address, and each announced task has one."""
     crowded = Cluster(tmp_path, installed)
