@@ -1,0 +1,90 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Tell how much of its ensemble's history a member has on its disk. Files alone prove nothing: an emptied daemon writes new ones."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from ansible_collections.aurora.cluster.plugins.module_utils._stored import leveldb, zookeeper
+
+METADATA = b"0000000000"  # the key of a replica's status; an entry of the log has its position plus 1
+VOTING = b"\x08\x01"  # the status, after the record's type and length
+ELECTION_ENTRIES = 2  # what the first leader may have written before a majority stored anything
+
+
+@dataclass
+class History:
+    """What one member has stored."""
+
+    votes: bool | None = None  # whether it has state that lets it vote; None if that cannot be told
+    written: bool = False  # whether the state is more than that of a new ensemble
+    position: int = 0  # the last zxid, or the length of the replicated log
+    damaged: str = ""  # a file that the daemon cannot start with
+    # Only ZooKeeper: the epoch of its last leader, and zxid and time of its oldest and its newest transaction.
+    epoch: int = 0
+    first: list[int] = field(default_factory=list)
+    last: list[int] = field(default_factory=list)
+
+
+def _read_replica(directory: Path) -> History:
+    if not (directory / "CURRENT").exists():
+        return History(votes=False)
+    try:
+        entries = leveldb.read_ends(directory)
+    except ValueError as error:
+        return History(votes=False, damaged=str(error))
+    statuses = sorted(entry for entry in entries if entry.key == METADATA)
+    position = max((int(entry.key) for entry in entries if entry.key.isdigit()), default=0)
+    votes = bool(statuses) and statuses[-1].value[4:6] == VOTING
+    return History(votes=votes, written=position > ELECTION_ENTRIES, position=position)
+
+
+def _read_server(data: Path, log_data: Path) -> History:
+    snapshots = zookeeper.list_files(data / "version-2", "snapshot")
+    logs = zookeeper.list_files(log_data / "version-2", "log")
+    whole = [zxid for zxid, path in snapshots.items() if zookeeper.is_whole(path)]
+    history = History(votes=bool(whole) or (data / "initialize").exists(), position=max(whole, default=0))
+    # The server replays the logs from its newest snapshot on.
+    replayed_from = max((zxid for zxid in logs if zxid <= history.position + 1), default=0)
+    for zxid, log in logs.items():
+        try:
+            for transaction in zookeeper.read_transactions(log):
+                history.first, history.last = history.first or transaction, transaction
+                if zxid < replayed_from:
+                    break
+        except ValueError:
+            if zxid >= replayed_from:
+                history.damaged = str(log)
+    history.position = max([history.position, *logs, *history.last[:1]])
+    history.written = bool(logs) or history.position % 2**32 > 0
+    try:
+        history.epoch = zookeeper.read_epoch(data / "version-2/currentEpoch")
+        zookeeper.read_epoch(data / "version-2/acceptedEpoch")
+    except ValueError as error:
+        history.damaged = str(error)
+    if not whole and (logs or snapshots):
+        history.damaged = str(data / "version-2/snapshot.*")
+    # An interrupted take_over.yml has replaced the snapshots, but not yet the logs.
+    if (log_data / "replaced-by").exists() and not (data / "replaced-by").exists():
+        history.damaged = str(log_data / "version-2")
+    return history
+
+
+def _read_member(component: str, directories: list[str]) -> History:
+    if component == "zookeeper":
+        return _read_server(Path(directories[0]), Path(directories[-1]))
+    return _read_replica(Path(directories[0], "replicated_log" if component == "mesos_master" else ""))
+
+
+def read_history(component: str, directories: list[str]) -> History:
+    """Return what a member of an ensemble has in its data directories."""
+    if all(os.access(path, os.R_OK | os.X_OK) for path in directories if os.path.isdir(path)):
+        with contextlib.suppress(OSError, NotImplementedError):
+            history = _read_member(component, directories)
+            # A running daemon may have replaced a file meanwhile.
+            return _read_member(component, directories) if history.damaged else history
+    return History()

@@ -1,0 +1,23 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Read the first fields of Mesos' stored messages. Machines have no library for Protocol Buffers."""
+
+from __future__ import annotations
+
+
+def read_varint(data: bytes, at: int) -> tuple[int, int]:
+    """Return a number with seven bits in each byte, and the offset after it."""
+    number = 0
+    for index, byte in enumerate(data[at : at + 10]):
+        number |= (byte & 0x7F) << 7 * index
+        if byte < 0x80:
+            return number, at + index + 1
+    raise ValueError("a number is cut off")
+
+
+def read_bytes(data: bytes, at: int) -> tuple[bytes, int]:
+    """Return the bytes that follow their length, and the offset after them."""
+    length, at = read_varint(data, at)
+    if at + length > len(data):
+        raise ValueError("a value is cut off")
+    return data[at : at + length], at + length
