@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Tell how much of its ensemble's history a member has on its disk. Files alone prove nothing: an emptied daemon writes new ones."""
+"""Tell how much of its ensemble's history a member has on its disk. Existing files prove nothing: an emptied daemon writes new ones."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ ELECTION_ENTRIES = 2  # what the first leader may have written before a majority
 class History:
     """What one member has stored."""
 
-    votes: bool | None = None  # whether it has state that lets it vote; None if that cannot be told
+    votes: bool | None = None  # whether it has state that lets it vote; None if that is not known
     written: bool = False  # whether the state is more than that of a new ensemble
     position: int = 0  # the last zxid, or the length of the replicated log
     damaged: str = ""  # a file that the daemon cannot start with

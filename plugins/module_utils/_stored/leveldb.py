@@ -65,7 +65,7 @@ def _read_block(stream: BinaryIO, handle: bytes) -> Iterator[tuple[bytes, bytes]
     offset, at = read_varint(handle, 0)
     size = read_varint(handle, at)[0]
     if offset + size >= os.fstat(stream.fileno()).st_size:
-        raise ValueError("a block is cut off")
+        raise ValueError("a block is truncated")
     stream.seek(offset)
     block = stream.read(size)
     if stream.read(1) == b"\x01":

@@ -12,12 +12,12 @@ def read_varint(data: bytes, at: int) -> tuple[int, int]:
         number |= (byte & 0x7F) << 7 * index
         if byte < 0x80:
             return number, at + index + 1
-    raise ValueError("a number is cut off")
+    raise ValueError("a number is truncated")
 
 
 def read_bytes(data: bytes, at: int) -> tuple[bytes, int]:
     """Return the bytes that follow their length, and the offset after them."""
     length, at = read_varint(data, at)
     if at + length > len(data):
-        raise ValueError("a value is cut off")
+        raise ValueError("a value is truncated")
     return data[at : at + length], at + length

@@ -132,6 +132,6 @@ def judge_ensemble(component: str, looks: Looks, group: list[str], gone: Collect
 
 
 def find_losses(looks: Mapping[str, Looks], groups: Mapping[str, list[str]]) -> dict[str, Loss]:
-    """Return component -> loss, for each ensemble in which a member has lost its state. looks: component -> host -> look."""
+    """Return component -> loss of each ensemble in which a member has lost its state. looks: component -> host -> look."""
     judged = {name: judge_ensemble(name, looks.get(name, {}), groups.get(name, [])) for name in ENSEMBLES}
     return {name: loss for name, loss in judged.items() if loss.lost}
