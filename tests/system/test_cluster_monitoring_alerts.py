@@ -23,6 +23,8 @@ HEALTHY = {
     'zk_leads{machine="a"}': 1,
     'zk_leads{machine="b"}': 0,
     'master_elected{machine="a"}': 1,
+    'registrar_state_store_ms{machine="a"}': 3,
+    'registrar_log_recovered{machine="a"}': 1,
     'framework_registered{machine="a"}': 1,
     'slave_registered{machine="a"}': 1,
     'master_elected{machine="b"}': 0,
@@ -64,6 +66,7 @@ WRONG = {
     "DaemonDoesNotAnswer": {'up{component="mesos_slave", instance="a:5051", machine="a"}': 0},
     "NoZooKeeperLeader": {'zk_leads{machine="a"}': 0},
     "NoMesosLeader": {'master_elected{machine="a"}': None},
+    "MasterHasNoRegistry": {'registrar_log_recovered{machine="b"}': 0},
     "NoAuroraLeader": {'framework_registered{machine="b"}': 1},
     "AgentIsNotRegistered": {'slave_registered{machine="a"}': 0},
     # The embedded scheduler leaves out a state that no task has.
@@ -75,12 +78,14 @@ WRONG = {
     "ClusterIsFull": {'master_mem_percent{machine="a"}': 0.95},
     "SchedulerHeapIsFull": {'jvm_memory_heap_mb_used{machine="a"}': 490},
     "DiskIsFull": {'node_filesystem_avail_bytes{machine="a", fstype="ext4", mountpoint="/"}': 5},
+    "DiskIsReadOnly": {'node_filesystem_readonly{machine="a", fstype="ext4", mountpoint="/"}': "0x3 1x16"},
     "DiskHasNoInodes": {'node_filesystem_files_free{machine="a", fstype="ext4", mountpoint="/"}': 5},
     "MemoryIsFull": {'node_memory_MemAvailable_bytes{machine="a"}': 1},
     "CertificateExpiresSoon": {'certificate_expiry_seconds{machine="a"}': 29 * DAY},
     "AuthorityExpiresSoon": {'authority_expiry_seconds{machine="a"}': 29 * DAY},
 }
 OTHER_CAUSES = [
+    ("NoMesosLeader", {'registrar_state_store_ms{machine="a"}': None}),
     ("AgentIsNotRegistered", {'slave_registered{machine="b"}': 1}),
     ("CertificateExpiresSoon", {'certificate_expiry_seconds{machine="b"}': DAY}),
     (
