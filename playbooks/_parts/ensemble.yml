@@ -12,6 +12,13 @@
   vars:
     __rolls: "{{ __aurora_cluster_plan.rows | aurora.cluster._rows(component=_run_component, host=inventory_hostname, turn='roll') | length > 0 }}"
   tasks:
+    # Before the new certificate is written: the next run could not tell that a running daemon still has the expired one.
+    - name: Stop the member, because the ensemble's certificates have expired
+      ansible.builtin.systemd_service:
+        name: "{{ ansible_facts['aurora_cluster_' ~ _run_component].daemons | first }}"
+        state: stopped
+      when: _run_component in __aurora_cluster_plan.expired | default([]) and ansible_facts['aurora_cluster_' ~ _run_component].answer is not none
+
     - name: Start the member
       ansible.builtin.include_tasks: tasks/member.yml
       when: not __rolls
@@ -38,6 +45,7 @@
         tasks_from: quorum
       vars:
         _common_component: "{{ _run_component }}"
+        _common_restarts: "{{ __aurora_cluster_plan.rows | aurora.cluster._rows(component=_run_component, host=inventory_hostname, turn='roll') | length > 0 }}"
         _common_needs: "{{ (__aurora_cluster_plan.rows | selectattr('component', 'equalto', _run_component)
           | selectattr('host', 'equalto', inventory_hostname) | first).needs }}"
 

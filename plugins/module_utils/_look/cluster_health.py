@@ -9,31 +9,12 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
-from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import LEADING, ask
+from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import LEADING, ask_member
 from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import fetch_json
 
 AT_ONCE = 32
 AMOUNTS = ("cpus", "mem", "disk")
 REQUEST_ERRORS = (OSError, ValueError, KeyError, http.client.HTTPException)
-
-
-def _answer(component: str, member: dict, timeout: float) -> dict:
-    more = {"library_port": member["library_port"]} if member.get("library_port") else {}
-    answer = ask(component, member["host"], member["ports"], timeout, **more)
-    if component == "aurora_scheduler" and answer["mode"] == "leader":
-        try:
-            metrics = fetch_json(member["host"], answer["port"], "/vars.json", timeout)
-            registered = metrics["framework_registered"]
-        except REQUEST_ERRORS as error:
-            answer.update(
-                healthy=False,
-                message=f"cannot determine whether the leading scheduler is registered with Mesos: {error}",
-            )
-        else:
-            answer["waiting"] = {state: metrics.get(f"task_store_{state}", 0) for state in ("PENDING", "THROTTLED")}
-            if not registered:
-                answer.update(healthy=False, message="the leading scheduler is not registered with Mesos")
-    return answer
 
 
 def leading(answers: dict[str, dict]) -> list[str]:
@@ -67,12 +48,14 @@ def see(members: dict[str, list[dict]], timeout: float) -> dict:
     """Return members (component -> host -> answer), and the agents and active tasks that the leading master knows."""
     questions = [(component, member) for component, group in members.items() for member in group]
     with ThreadPoolExecutor(AT_ONCE) as pool:
-        answers = list(pool.map(lambda question: _answer(*question, timeout), questions))
+        answers = list(pool.map(lambda question: ask_member(*question, timeout), questions))
     said: dict[str, dict[str, dict]] = {component: {} for component in members}
     for (component, member), answer in zip(questions, answers):
         said[component][member["host"]] = answer
     seen: dict = {"members": said, "agents": [], "tasks": []}
     for host in leading(said.get("mesos_master", {})):
+        if not said["mesos_master"][host]["healthy"]:
+            continue
         try:
             state = fetch_json(host, said["mesos_master"][host]["port"], "/state", timeout)
             seen.update(agents=_agents(state), tasks=_tasks(state))

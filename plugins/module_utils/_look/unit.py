@@ -13,6 +13,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._logins import remo
 
 PROPERTIES = ("ActiveState", "SubState", "UnitFileState", "Result", "ExecMainStatus", "NRestarts")
 SINCE = "ActiveEnterTimestampMonotonic"  # microseconds of the clock that time.monotonic reads
+PID = "MainPID"
 # A unit that restarts this often during a wait will not come up, however long the wait.
 RESTARTS = 3
 # An attempt counts only if it lasts at most this many seconds, including RestartSec. A daemon that exits after a minute is waiting for its quorum.
@@ -22,6 +23,9 @@ ATTEMPT = 15
 TELLS_NOTHING = re.compile(
     r"^\s+at [\w.$/<>@-]+\(|^\s*\.\.\. \d+ (more|common frames)|[Ll]eft-over process|remains running after unit stopped"
     r"|usually indicates unclean termination"
+    # The collection's own polls.
+    r"|Processing (srvr|mntr|ruok) command|Command mntr is not executed|four letter word commands"
+    r"|(HTTP GET for |\"GET )\S*/(slaves|state|metrics/snapshot|leaderhealth|vars\.json|health)\b"
 )
 
 # Log messages that are hard to interpret, each with its fix.
@@ -59,19 +63,27 @@ class Unit(NamedTuple):
         return int(self.properties.get("NRestarts") or 0)
 
     @property
+    def pid(self) -> int:
+        return int(self.properties.get(PID) or 0)
+
+    @property
+    def age(self) -> float:
+        """Return the seconds since the unit's last start."""
+        return time.monotonic() - int(self.properties.get(SINCE) or 0) / 1e6
+
+    @property
     def just_restarted(self) -> bool:
         """Return whether systemd restarted the unit a moment ago, as it does with a unit that keeps crashing."""
-        age = time.monotonic() - int(self.properties.get(SINCE) or 0) / 1e6
-        return self.active and self.restarts > 0 and 0 <= age <= ATTEMPT
+        return self.active and self.restarts > 0 and 0 <= self.age <= ATTEMPT
 
     @property
     def words(self) -> str:
-        return " ".join(f"{name}={value}" for name, value in self.properties.items() if name != SINCE)
+        return " ".join(f"{name}={value}" for name, value in self.properties.items() if name not in (SINCE, PID))
 
 
 def show(run: Run, unit: str) -> Unit:
     """Return a unit's properties from systemd. An unknown unit is inactive."""
-    _status, output, _errors = run(["systemctl", "show", f"--property={','.join((*PROPERTIES, SINCE))}", unit])
+    _status, output, _errors = run(["systemctl", "show", f"--property={','.join((*PROPERTIES, SINCE, PID))}", unit])
     return Unit(dict(line.split("=", 1) for line in output.splitlines() if "=" in line))
 
 
@@ -81,7 +93,7 @@ def looping(restarts: int, seconds: float) -> bool:
 
 
 def telling(text: str, lines: int) -> str:
-    """Return the last useful lines of a log. Stack frames and systemd's messages about tasks that keep running are left out."""
+    """Return the last useful lines of a log. Stack frames, polls and systemd's messages about tasks that keep running are left out."""
     return "\n".join([line for line in text.splitlines() if line.strip() and not TELLS_NOTHING.search(line)][-lines:])
 
 

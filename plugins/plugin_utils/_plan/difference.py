@@ -98,6 +98,8 @@ def differences(seen: dict) -> list[str]:
             found.append(f"changed: {', '.join(sorted(changed))}")
         if daemon["unread"]:
             found.append(f"{unit} {daemon['unread']}")
+        if daemon.get("hangs"):
+            found.append(f"{unit} {daemon['hangs']}")
         if daemon["unmasked"]:
             found.append(f"to be masked: {', '.join(daemon['unmasked'])}")
     found += [f"{unit} is no longer needed" for unit in seen["unwanted"]]
@@ -111,7 +113,7 @@ def runs_on(seen: dict) -> bool:
     daemons = seen["daemons"].values()
     found = {how for daemon in daemons for how in daemon["differs"].values()}
     return found <= {*RIGHTS} and not (
-        seen["unwanted"] or any(daemon["unread"] or daemon["unmasked"] for daemon in daemons)
+        seen["unwanted"] or any(daemon["unread"] or daemon["unmasked"] or daemon.get("hangs") for daemon in daemons)
     )
 
 

@@ -7,11 +7,12 @@
 - name: "Restart {{ _common_about.title }}"
   ansible.builtin.systemd_service:
     name: "{{ __item.key }}"
-    state: "{{ 'reloaded' if __item.key in _common_reloading else 'restarted' }}"
+    state: "{{ 'reloaded' if __item.key in _common_reloading and not __item.value.hangs else 'restarted' }}"
     daemon_reload: true
   loop: "{{ ansible_facts[_common_fact].daemons | dict2items }}"
   loop_control: {loop_var: __item, label: "{{ __item.key }}"}
   when:
     - __item.value.active
     # In check mode nothing was written, and what would have been still differs.
-    - __item.value.unread | length > 0 or (ansible_check_mode and __item.value.differs.values() | difference(['owner', 'mode']) | length > 0)
+    - (__item.value.unread ~ __item.value.hangs) | length > 0
+      or (ansible_check_mode and __item.value.differs.values() | difference(['owner', 'mode']) | length > 0)

@@ -37,7 +37,7 @@ class Master(http.server.BaseHTTPRequestHandler):
             {"hostname": "b", "id": "S8", "active": False, **AMOUNTS},
         ]
         recovered = [{"hostname": name, "id": f"S{number}"} for number, name in enumerate("abc")]
-        metrics = {"master/elected": 1, "registrar/log/recovered": 1}
+        metrics = {"master/elected": 1, "registrar/log/recovered": 1, "registrar/state_store_ms": 1}
         self.answer({"slaves": agents, "recovered_slaves": recovered, "frameworks": [], **metrics})
 
     def do_POST(self) -> None:

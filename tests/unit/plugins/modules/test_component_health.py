@@ -13,7 +13,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import c
 def test_nobody_waits_for_the_former_id_of_an_agent_that_has_another(monkeypatch):
     """As after a machine was copied. Mesos gives its agent another id, and never the former one again."""
     answer = {"healthy": True, "mode": "registered", "message": "", "agent_id": "S1"}
-    monkeypatch.setattr(component_health, "ask", lambda *_arguments, **_more: answer)
+    monkeypatch.setattr(component_health, "ask_member", lambda *_arguments, **_more: answer)
     monkeypatch.setattr(component_health.time, "sleep", lambda _seconds: pytest.fail("it waits"))
     members = [{"host": "agent2", "ports": [5051], "library_port": None}]
     wanted = {
@@ -49,7 +49,7 @@ def test_the_plan_knows_agents_whose_machine_was_copied():
 def test_the_answer_of_another_unit_is_not_taken_for_ours(monkeypatch, units, said):
     answer = {"healthy": True, "mode": "standalone", "message": ""}
     holders = [{"port": 22, "unit": "ssh.service"}, *({"port": 2181, "unit": unit} for unit in units)]
-    monkeypatch.setattr(component_health, "ask", lambda *_arguments, **_more: answer)
+    monkeypatch.setattr(component_health, "ask_member", lambda *_arguments, **_more: answer)
     monkeypatch.setattr(component_health, "listening", lambda: holders)
     members = [{"host": "zk", "ports": [2181], "library_port": None}]
     wanted = {"daemon": "zookeeper", "members": members, "need": None, "one_leader": False, "agent_id": ""}

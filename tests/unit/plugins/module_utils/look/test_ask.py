@@ -13,6 +13,7 @@ import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils._look import ask
 
 METRICS = "/metrics/snapshot"
+REGISTERED = {"/vars.json": (200, {"framework_registered": 1})}
 SLAVES = "/slaves?slave_id=none"
 
 
@@ -54,7 +55,7 @@ def daemon(answers: dict[str, tuple[int, object]]):
     ],
 )
 def test_a_master_is_healthy_if_it_knows_the_leader_and_has_its_registry(elected, recovered, status, mode, message):
-    metrics = {"master/elected": elected, "registrar/log/recovered": recovered}
+    metrics = {"master/elected": elected, "registrar/log/recovered": recovered, "registrar/state_store_ms": 3.1}
     with daemon({METRICS: (200, metrics), SLAVES: (status, {"slaves": []})}) as port:
         answer = ask.ask("mesos_master", "127.0.0.1", [port])
     assert (answer["mode"], answer["healthy"]) == (mode, not message)
@@ -66,7 +67,7 @@ def test_a_master_is_healthy_if_it_knows_the_leader_and_has_its_registry(elected
     [(200, 1, "leader", True), (503, 1, "follower", True), (503, 0, "follower", False), (502, 1, "none", False)],
 )
 def test_a_scheduler_is_healthy_if_it_knows_a_leader_and_has_its_log(status, recovered, mode, healthy):
-    answers = {"/leaderhealth": (status, {}), METRICS: (200, {"log/recovered": recovered})}
+    answers = {"/leaderhealth": (status, {}), METRICS: (200, {"log/recovered": recovered}), **REGISTERED}
     with daemon(answers) as port:
         answer = ask.ask("aurora_scheduler", "127.0.0.1", [port], library_port=port)
     assert (answer["mode"], answer["healthy"]) == (mode, healthy)
@@ -84,8 +85,9 @@ def test_masters_and_schedulers_tell_how_many_vote():
 @pytest.mark.parametrize(("leads", "replicas", "healthy"), [(False, 1, False), (False, 2, True), (True, 1, True)])
 def test_a_follower_is_healthy_only_when_its_log_has_found_another_member(leads, replicas, healthy):
     metrics = {"registrar/log/ensemble_size": replicas, "log/ensemble_size": replicas}
-    metrics |= {"master/elected": int(leads), "registrar/log/recovered": 1}
+    metrics |= {"master/elected": int(leads), "registrar/log/recovered": 1, "registrar/state_store_ms": 3.1}
     answers = {
+        **REGISTERED,
         METRICS: (200, metrics),
         SLAVES: (200 if leads else 307, {}),
         "/leaderhealth": (200 if leads else 503, {}),
@@ -127,3 +129,15 @@ def test_a_daemon_that_changes_its_port_is_asked_on_both():
         pass
     with daemon({"/health": (200, "OK")}) as port:
         assert ask.ask("thermos", "127.0.0.1", [gone, port])["healthy"]
+
+
+def test_an_elected_master_without_its_registry_votes_but_does_not_serve():
+    with daemon({METRICS: (200, {"master/elected": 1, "registrar/log/recovered": 1}), SLAVES: (503, {})}) as port:
+        answer = ask.ask("mesos_master", "127.0.0.1", [port], agents=True)
+    assert (answer["mode"], answer["healthy"], answer["votes"]) == ("leader", False, True)
+
+
+def test_a_leading_scheduler_that_mesos_does_not_know_does_not_serve():
+    with daemon({"/leaderhealth": (200, {}), "/vars.json": (200, {"framework_registered": 0})}) as port:
+        answer = ask.ask("aurora_scheduler", "127.0.0.1", [port])
+    assert (answer["mode"], answer["healthy"]) == ("leader", False)

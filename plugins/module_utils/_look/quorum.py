@@ -1,0 +1,32 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Decide whether a member may restart although too few of the other members serve."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+
+def is_out_of_service(answer: Mapping[str, Any]) -> bool:
+    """Return whether a member is known not to serve. One that denies access, or whose name is unknown, may serve others."""
+    if answer["mode"] in ("silent", "unknown"):
+        return bool(answer.get("timed_out"))
+    return not answer["healthy"]
+
+
+def costs_no_quorum(daemon: str, own: Mapping[str, Any], others: Iterable[Mapping[str, Any]], quorum: int) -> bool:
+    """Return whether no working quorum depends on a member. Otherwise, two members that hang could never be restarted."""
+    if not is_out_of_service(own):
+        return False
+    for answer in others:
+        if is_out_of_service(answer):
+            continue
+        # A ZooKeeper server serves only in a quorum, and the others alone are too few for one.
+        if not answer["healthy"] or daemon == "zookeeper":
+            return False
+        # A follower does not know whether its leader serves, but a leader that answers tells that itself.
+        leader_is_out = answer["mode"] == "follower" and own["mode"] == "leader"
+        if answer.get("replicas", 0) >= quorum and not leader_is_out:
+            return False
+    return True
