@@ -138,6 +138,7 @@ class FilterModule(Filters):
             "_hosts_files_to_write": hosts_of_plays.hosts_files_to_write,
             "_hosts_left_out": hosts_of_plays.hosts_left_out,
             "_hosts_needing_exporter": hosts_of_plays.hosts_needing_exporter,
+            "_acl_hosts": hosts_of_plays.list_acl_hosts,
             "_hosts_to_verify": hosts_of_plays.hosts_to_verify,
             "_lock_hosts": hosts_of_plays.lock_hosts,
             "_silent_daemons": hosts_of_plays.silent_daemons,

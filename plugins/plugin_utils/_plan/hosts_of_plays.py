@@ -10,10 +10,12 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES, PORTLESS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.core_version import core_problem
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.other_machines import find_given
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw, telling
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import PLAN
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import NEW
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.turns import is_healthy
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.extra_vars import require_whole
 
 LEAVING = "aurora_cluster_leaving"
@@ -114,6 +116,15 @@ def lock_hosts(hostvars: Any, groups: Mapping[str, list[str]], variable: str) ->
     there = [host for host in groups.get("aurora_cluster", []) if raw(hostvars, host).get(variable)]
     few = {host for component in ENSEMBLES for host in groups.get(component, [])}
     return [host for host in there if host in few] or there or "all:!all"
+
+
+def list_acl_hosts(hostvars: Any, groups: Mapping[str, list[str]]) -> list[str] | str:
+    """The filter _acl_hosts: return one secured ZooKeeper server that served when this command looked at it."""
+    for host in groups.get("zookeeper", []):
+        seen = find_look(raw(hostvars, host), "zookeeper")
+        if is_healthy(seen) and (seen["settings"] or {}).get("security"):
+            return [host]
+    return "all:!all"
 
 
 def silent_daemons(members: Mapping[str, Mapping[str, Mapping[str, Any]]]) -> list[dict[str, str]]:

@@ -8,4 +8,9 @@
     # Where services are announced (docs/announcing.md).
     creators: "{{ {'/aurora': 'executors'} if 'aurora' in _common_znodes else {} }}"
     administrator: "{{ _common_znodes_administrator }}"
-  when: _common_required != 'none' and not ansible_check_mode
+  register: _common_acls
+  check_mode: "{{ ansible_check_mode or _run_only_looks | default(false) }}"
+  changed_when: _common_acls.changed | default(false) and not _run_only_looks | default(false)
+  failed_when: _common_acls.failed | default(false) and not _run_only_looks | default(false) # status must still show the rest
+  # In check mode, a role has not started the servers.
+  when: _common_required != 'none' and (_common_znodes_served | default(false) or not ansible_check_mode)
