@@ -31,6 +31,7 @@
       aurora.cluster.cluster_state:
         members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
       register: __aurora_cluster_state
+      delegate_to: &asker "{{ hostvars | aurora.cluster._asker(groups, ansible_play_hosts) }}"
       run_once: true
 
     - name: Count the healthy instances of each route
@@ -38,6 +39,7 @@
         routes: "{{ hostvars | aurora.cluster._routes(groups) }}"
         members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
       register: __aurora_cluster_routes
+      delegate_to: *asker
       run_once: true
       when: hostvars | aurora.cluster._routes(groups) | length > 0
 
@@ -58,6 +60,24 @@
         rolespec_validate: false
       loop: "{{ ([inventory_hostname] | aurora.cluster._unseen(hostvars, groups, 'all' | aurora.cluster._components)).get(inventory_hostname, []) }}"
       loop_control: {loop_var: __component}
+
+- name: Compare the ACLs in ZooKeeper
+  ansible.builtin.import_playbook: znodes.yml
+  vars: {_run_only_looks: true}
+
+- name: Examine the machines of an unhealthy cluster
+  hosts: "{{ hostvars | default({}) | aurora.cluster._hosts_to_examine(groups) }}"
+  gather_facts: false
+  strategy: ansible.builtin.linear
+  become: true
+  ignore_unreachable: true
+  tasks:
+    - name: Try the connections to the other machines, and read the daemons' last errors
+      aurora.cluster.outage_info:
+        members: "{{ hostvars | aurora.cluster._members_to_reach(groups, inventory_hostname, ansible_play_hosts) }}"
+        units: "{{ hostvars | aurora.cluster._units_to_examine(inventory_hostname) }}"
+      register: __aurora_cluster_outage
+      failed_when: false # the status must still show the rest
 
 # On the controller, so that it also tells of a cluster whose machines are all away; under --limit on the first machine.
 - name: Combine the results

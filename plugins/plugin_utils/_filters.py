@@ -30,6 +30,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import (
 from ansible_collections.aurora.cluster.plugins.plugin_utils._local import machines as local_machines
 from ansible_collections.aurora.cluster.plugins.plugin_utils._monitoring import monitored, receivers
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import (
+    answers,
     backup,
     drill,
     replacement,
@@ -139,6 +140,10 @@ class FilterModule(Filters):
             "_hosts_left_out": hosts_of_plays.hosts_left_out,
             "_hosts_needing_exporter": hosts_of_plays.hosts_needing_exporter,
             "_acl_hosts": hosts_of_plays.list_acl_hosts,
+            "_asker": answers.choose_asker,
+            "_hosts_to_examine": answers.list_hosts_to_examine,
+            "_members_to_reach": answers.list_members_to_reach,
+            "_units_to_examine": answers.list_units_to_examine,
             "_hosts_to_verify": hosts_of_plays.hosts_to_verify,
             "_lock_hosts": hosts_of_plays.lock_hosts,
             "_silent_daemons": hosts_of_plays.silent_daemons,

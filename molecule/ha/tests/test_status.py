@@ -27,7 +27,7 @@ def test_a_member_that_is_missing_is_named_and_the_archive_tells_of_it_without_s
         THREE.machine(other).check_output(f"mv /root/settings {SETTINGS}")
         THREE.machine(lost).check_output("systemctl start aurora-scheduler")
     assert status.status != 0
-    assert f"aurora_scheduler on {lost}: {lost}:8081: " in status.words
+    assert f"{lost}: aurora-scheduler is stopped" in status.words
     assert re.search(rf"^aurora_scheduler  +\S+  +{leading}  +{other}$", status.said, re.MULTILINE), status.said
     # To be restarted where tests before this one left other settings.
     planned = rf"aurora_scheduler +{lost} +(re)?start +aurora-scheduler.service is down"
@@ -39,7 +39,7 @@ def test_a_member_that_is_missing_is_named_and_the_archive_tells_of_it_without_s
         files = {name.partition("/")[2]: tar.extractfile(name).read().decode() for name in tar.getnames()}
     assert [name for name, text in files.items() if "xyzzy" in text] == []
     assert "HOOK_PASSWORD= (not shown)" in files[f"{other}/settings{SETTINGS}"]
-    assert f"aurora_scheduler on {lost}" in files["status.txt"]
+    assert f"{lost}: aurora-scheduler is stopped" in files["status.txt"]
     assert re.search(planned, files["plan.txt"])
     assert {"/", "/mesos", "/aurora/scheduler"} <= {*files["zookeeper.txt"].splitlines()}
     for name in NAMES:

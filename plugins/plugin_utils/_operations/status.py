@@ -19,6 +19,13 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.route_su
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import cluster_name
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import causes, remedies
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import (
+    UNITS,
+    collect_looks,
+    find_state,
+    merge_answers,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.backup import age
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.backup_timer import read_timer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.summary import (
@@ -30,6 +37,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.deployed_secrets import describe_other_secrets
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.difference import archive_version
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.firewalls import OPEN
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import find_losses
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import cluster_plan
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import REFUSED, SAME
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import (
@@ -39,11 +47,8 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import 
     join_names,
     node_exporters,
 )
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.asked import list_disk_problems
 
-# The variables in which the machines keep their answers; see playbooks/status.yml.
-UNITS = "__aurora_cluster_daemons"
-STATE = "__aurora_cluster_state"
+# See playbooks/_parts/state.yml.
 ROUTES = "__aurora_cluster_routes"
 UNKNOWN = "unknown"
 MANY = 20  # machines that a terminal shows one by one
@@ -230,29 +235,36 @@ def _by_name(groups: Mapping, hostvars: Mapping, rows: list[tuple], state: Mappi
     }
 
 
-def _advice(silent: list[str], security: str, others: list[str], refused: bool, local: bool) -> list[str]:
-    """Return what to do about the problems, the first step first."""
-    steps = []
-    if silent and local:
-        # The other problems follow from the stopped machines, and `make up` deploys too.
-        up = "Run make up, or aurora.cluster.provision with this inventory. Local machines do not start again after a reboot of this computer."
-        return [up, *filter(None, [security])]
-    if silent:
-        steps.append(
-            f"Start {join_names(silent)}, or check that the controller can log in: ansible {silent[0]} -m ping"
-        )
-    if security:
-        steps.append(security)
-    elif others and refused:
-        steps.append(
-            "Start the stopped daemons with systemctl start UNIT on their machines. aurora.cluster.site would refuse to run; see the plan below for details."
-        )
-    elif others:
-        steps.append(
-            "Run aurora.cluster.site. It will start the stopped daemons and show the log of any that fail to start."
-        )
-        steps.append("If a daemon runs but does not answer, restart it with systemctl restart UNIT on its machine.")
-    return steps
+def _diagnose(
+    groups: Mapping,
+    hostvars: Mapping,
+    looks: dict,
+    state: Mapping,
+    units: Mapping[str, str],
+    refused: bool,
+    backup: str,
+) -> tuple[list[str], list[str], list[str]]:
+    """Return one cause for each machine, the steps for causes outside the cluster, and the commands.
+
+    units: machine -> its units that are not active.
+    """
+    losses = find_losses(looks, groups)
+    faults = causes.find_faults(hostvars, groups, looks, state["members"], losses)
+    known = {host for seen_by_host in looks.values() for host, seen in seen_by_host.items() if "daemons" in seen}
+    known |= {fault.host for fault in faults}
+    problems = causes.describe_causes(faults)
+    problems += [f"{host}: {said}" for host, said in units.items() if host not in known]
+    if not faults:
+        problems += state["problems"]
+    silent = [fault.host for fault in faults if fault.kind == causes.Kind.UNREACHABLE]
+    local = all(read(hostvars[host], "aurora_cluster_provider") == "local" for host in silent)
+    outside = remedies.advise_on_machines(faults, local)
+    commands = remedies.advise_restore(faults, groups, losses, cluster_name(groups, hostvars), backup)
+    if not commands:
+        commands = remedies.advise_on_daemons(faults, causes.list_leaderless(groups, state["members"]), refused)
+    if problems and not outside and not commands:
+        commands = [remedies.advise_site("Start the daemons, and see the log of any that fail.", refused)]
+    return problems, outside, commands
 
 
 def verdict(name: str, problems: list[str], advice: list[str]) -> list[str]:
@@ -274,10 +286,8 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
     machines, components, agents, routes and certificates have the same values by name, for scripts.
     backups: those that are there, the newest last.
     """
-    asked = [hostvars[host][STATE] for host in hostvars if "problems" in hostvars[host].get(STATE, {})]
-    state = (
-        asked[0] if asked else {"members": {}, "agents": [], "tasks": [], "problems": ["no machine could be reached"]}
-    )
+    looks, state = collect_looks(hostvars, groups), find_state(hostvars)
+    state["members"] = merge_answers(state["members"], looks)
     hosts = groups.get("aurora_cluster", [])
     looked_at = [
         host
@@ -289,13 +299,13 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
     seen = machines(groups, hostvars, UNITS)
     rows = [_with_all_units(groups, hostvars, row) for row in seen]
     # Some daemons cannot be asked over the network, as Thermos' observer.
-    stopped = [
-        f"{host}: {state}"
+    stopped = {
+        host: state
         for (host, _address, _role, state), before in zip(rows, seen, strict=True)
         if state not in ("running", "unreachable")
         and (cluster_units(host, groups, hostvars) != ["ssh"] or state != before[3])
-    ]
-    stopped += [f"{row['host']}: firewall: {OPEN}" for row in plan["firewalls"] if row["reason"] == OPEN]
+    }
+    open_ports = [f"{row['host']}: firewall: {OPEN}" for row in plan["firewalls"] if row["reason"] == OPEN]
     other_secrets = describe_other_secrets(hostvars, groups, hosts[0]) if hosts else ""
     no_exporter = plan["node_exporters"]["missing"]
     unsecured, secure_it = half_secured(groups, hostvars)
@@ -350,14 +360,14 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
     elif other_secrets:
         facts.append(("Plan", f"aurora.cluster.site would refuse to run. {other_secrets}"))
     pages = interfaces(groups, hostvars)
-    disks = [problem for host in hosts for problem in list_disk_problems(hostvars, groups, host)]
-    problems = [
-        *(f"{host} is unreachable" for host in silent),
-        *disks,
-        *filter(None, [unsecured]),
-        *stopped,
-        *state["problems"],
-    ]
+    refused = any(row["state"] == REFUSED for row in plan["rows"])
+    problems, outside, commands = _diagnose(
+        groups, hostvars, looks, state, stopped, refused, backups[-1] if backups else ""
+    )
+    problems += [*filter(None, [unsecured]), *open_ports]
+    if open_ports:
+        commands.append(f"Load the rules of the firewall. {remedies.write_command('firewall')}")
+    advice = outside + ([secure_it] if unsecured else commands)
     # With problems, preflight may refuse for a reason that the plan does not know, such as a taken port.
     if (
         not problems
@@ -368,11 +378,6 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
         and all(row["state"] == SAME for row in plan["rows"])
     ):
         facts.append(("Plan", "aurora.cluster.site would make no changes"))
-    refused = any(row["state"] == REFUSED for row in plan["rows"])
-    local = all(read(hostvars[host], "aurora_cluster_provider") == "local" for host in silent)
-    advice = _advice(silent, secure_it, stopped + state["problems"], refused, local)
-    if disks:
-        advice.insert(0, "Free up or repair these disks first. Until then, aurora.cluster.site refuses to run.")
     said = verdict(cluster_name(groups, hostvars), problems, advice)
     if timer and timer.problem:
         said.append(f"The scheduled backup has a problem: {timer.problem}")

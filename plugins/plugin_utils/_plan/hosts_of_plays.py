@@ -63,6 +63,8 @@ def list_hosts_to_inspect(
     """The filter _hosts_to_inspect: return the machines with components that still need inspection."""
     hosts = unseen(groups.get("aurora_cluster", []), hostvars, groups, components, operation)
     left_out = set(list_unreachable(hostvars)) if only_reachable else set()
+    if only_reachable:  # a machine with a full disk can take a login, but no module
+        left_out |= {host for host in hosts if raw(hostvars, host).get("_common_machine", {}).get("problem")}
     return [host for host in hosts if host not in left_out] or "all:!all"
 
 

@@ -124,7 +124,7 @@ def test_it_is_refused(tmp_path, arguments, refusal):
 @pytest.mark.system
 def test_status_works_beside_the_backup_directory_of_another_role(tmp_path):
     result = play(tmp_path, "status", *AWAY, host='{backup_directory: "/srv/{{ ansible_hostname }}"}')
-    assert "is unhealthy: here is unreachable" in result.stdout, result.stdout
+    assert "is unhealthy: here: unreachable" in result.stdout, result.stdout
 
 
 @pytest.mark.ansible

@@ -1,0 +1,10 @@
+---
+minor_changes:
+  - status - name one cause for each machine, from that machine's own answer, with the daemon's last error and the command that mends it.
+  - site - restart a daemon that hangs. A member that is silent or still votes restarts alone, before the healthy members.
+  - cluster_monitoring - add the alerts ``MasterHasNoRegistry`` and ``DiskIsReadOnly``.
+bugfixes:
+  - site - renew expired certificates, and keep the tasks. The run took a ZooKeeper server out of its ensemble, and failed.
+  - site - set ZooKeeper's ACLs in every run. After an interrupted first run, no service could announce itself.
+  - status - an elected Mesos master without its registry is no longer healthy, and ``NoMesosLeader`` fires.
+  - instances_local - on a busy computer, each machine gets the share of one process. All machines together got that share.

@@ -1,0 +1,100 @@
+#!/usr/bin/python
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: outage_info
+author: The aurora.cluster authors (!UNKNOWN)
+version_added: 1.2.0
+short_description: Read a machine's own view of an outage (internal)
+description:
+  - Tries to connect to members of the cluster, and reads the last error of units on this machine. It changes nothing.
+options:
+  members:
+    description: The members to connect to, as returned by the filter P(aurora.cluster.cluster_members#filter).
+    type: dict
+    required: true
+  units:
+    description: The units whose journals are read.
+    type: list
+    elements: str
+    default: []
+extends_documentation_fragment:
+  - ansible.builtin.action_common_attributes
+attributes:
+  check_mode:
+    support: full
+  diff_mode:
+    support: none
+  platform:
+    platforms: linux
+"""
+
+EXAMPLES = r"""
+- name: Find out why ZooKeeper does not serve
+  aurora.cluster.outage_info:
+    members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
+    units: [zookeeper.service]
+"""
+
+RETURN = r"""
+connections:
+  description: Why each connection failed, by host and component. Empty for a connection that was made.
+  returned: always
+  type: dict
+errors:
+  description: For each unit, the C(line) with its last error, and whether its state is C(unreadable).
+  returned: always
+  type: dict
+"""
+
+import socket
+from concurrent.futures import ThreadPoolExecutor
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
+from ansible_collections.aurora.cluster.plugins.module_utils._look.cluster_health import AT_ONCE
+from ansible_collections.aurora.cluster.plugins.module_utils._look.last_error import read_last_error
+
+TIMEOUT = 4  # seconds; enough for three attempts of TCP
+
+
+def try_connection(host: str, ports: list[int]) -> str:
+    """Return why none of a member's ports takes a connection, or ""."""
+    reason = ""
+    for port in ports:
+        try:
+            socket.create_connection((host, port), TIMEOUT).close()
+        except OSError as error:
+            reason = f"{host}:{port}: {error.strerror or error}"
+        else:
+            return ""
+    return reason
+
+
+@reported
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "members": {"type": "dict", "required": True},
+            "units": {"type": "list", "elements": "str", "default": []},
+        },
+        supports_check_mode=True,
+    )
+    # Before the connections, which daemons may log as errors.
+    errors = {unit: read_last_error(module.run_command, unit) for unit in module.params["units"]}
+    attempts = {}
+    with ThreadPoolExecutor(AT_ONCE) as pool:
+        for component, members in module.params["members"].items():
+            for member in members:
+                attempts[member["host"], component] = pool.submit(try_connection, member["host"], member["ports"])
+    connections: dict[str, dict[str, str]] = {}
+    for (host, component), attempt in attempts.items():
+        connections.setdefault(host, {})[component] = attempt.result()
+    module.exit_json(changed=False, connections=connections, errors=errors)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,104 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Choose which machines playbooks/_parts/state.yml asks, and collect their answers. Each machine answers for itself."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, DAEMONS, ENSEMBLES
+from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import LEADING
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import members
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
+
+# The variables in which the machines keep their answers.
+UNITS = "__aurora_cluster_daemons"
+STATE = "__aurora_cluster_state"
+OUTAGE = "__aurora_cluster_outage"
+EXAMINED = 20  # machines outside the ensembles whose journals are read; a terminal shows no more causes
+
+Groups = Mapping[str, list[str]]
+Looks = dict[str, dict[str, dict[str, Any]]]  # component -> host -> what component_facts saw
+
+
+def collect_looks(hostvars: Any, groups: Groups) -> Looks:
+    """Return the looks of this command, without the machines that have none."""
+    looks: Looks = {component: {} for component in COMPONENTS}
+    for component, found in looks.items():
+        for host in groups.get(component, []):
+            if seen := find_look(raw(hostvars, host), component):
+                found[host] = seen
+    return looks
+
+
+def choose_asker(hostvars: Any, groups: Groups, reachable: list[str]) -> str:
+    """The filter _asker: return the machine that queries all daemons. A leader's machine is not the one that is cut off."""
+    usable = [host for host in reachable if "asked" in raw(hostvars, host).get("_common_machine", {})]
+    for component in ("mesos_master", "zookeeper"):
+        for host in groups.get(component, []):
+            answer = find_look(raw(hostvars, host), component).get("answer")
+            if host in usable and answer and answer["healthy"] and answer["mode"] in LEADING:
+                return host
+    return (usable or reachable)[0]
+
+
+def find_state(hostvars: Any) -> dict[str, Any]:
+    """Return what the module cluster_state saw from one machine."""
+    for host in hostvars:
+        if "problems" in (state := raw(hostvars, host).get(STATE, {})):
+            return dict(state)
+    return {"members": {}, "agents": [], "tasks": [], "problems": ["no machine could be reached"]}
+
+
+def merge_answers(remote: Mapping[str, Mapping[str, Any]], looks: Looks) -> dict[str, dict[str, Any]]:
+    """Return component -> host -> answer. Where the asking machine got no answer from a daemon, the daemon's own machine counts."""
+    merged = {component: dict(answers) for component, answers in remote.items()}
+    for component, seen_by_host in looks.items():
+        for host, seen in seen_by_host.items():
+            mode = merged.get(component, {}).get(host, {}).get("mode", "unknown")
+            if seen.get("answer") and mode in ("silent", "down", "unknown"):
+                merged.setdefault(component, {})[host] = seen["answer"]
+    return merged
+
+
+def list_suspect_units(variables: Mapping[str, Any], host: str) -> list[str]:
+    """Return a machine's units that are down, and those of its components that do not serve."""
+    units = []
+    for component in COMPONENTS:
+        seen = find_look(variables, component)
+        remote = variables.get(STATE, {}).get("members", {}).get(component, {}).get(host)
+        fails = any(answer and not answer["healthy"] for answer in (seen.get("answer"), remote))
+        units += [unit for unit, daemon in seen.get("daemons", {}).items() if fails or not daemon["active"]]
+    return units
+
+
+def list_hosts_to_examine(hostvars: Any, groups: Groups) -> list[str] | str:
+    """The filter _hosts_to_examine: return the machines with a fault, and then the ensembles too. A healthy cluster has none."""
+    voters = {host for component in ENSEMBLES for host in groups.get(component, [])}
+    witnesses, suspects = [], []
+    for host in groups.get("aurora_cluster", []):
+        variables = raw(hostvars, host)
+        if list_suspect_units(variables, host):
+            suspects.append(host)
+        if host in voters and any(find_look(variables, component) for component in ENSEMBLES):
+            witnesses.append(host)
+    if not suspects:
+        return "all:!all"
+    return witnesses + [host for host in suspects if host not in voters][:EXAMINED]
+
+
+def list_units_to_examine(hostvars: Any, host: str) -> list[str]:
+    """The filter _units_to_examine."""
+    return list_suspect_units(raw(hostvars, host), host)
+
+
+def list_members_to_reach(hostvars: Any, groups: Groups, host: str, examined: list[str]) -> dict[str, list]:
+    """The filter _members_to_reach: return the daemons that a machine tries, its own too. Agents need not reach each other."""
+    votes = any(host in groups.get(component, []) for component in ENSEMBLES)
+    found = {}
+    for component in DAEMONS:
+        others = examined if votes or component in ENSEMBLES else [host]
+        found[component] = members([name for name in others if name in groups.get(component, [])], hostvars, component)
+    return found

@@ -1,0 +1,211 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Find the causes of an outage in the machines' own answers, and leave out what only follows from them."""
+
+from __future__ import annotations
+
+import datetime
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from enum import IntEnum, auto
+from typing import Any
+
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES
+from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import LEADING
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import OUTAGE, UNITS, Groups, Looks
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import Loss
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.turns import list_expired
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.asked import list_disk_problems
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.machines import TAKES_NOTHING, last_words
+
+Answers = Mapping[str, Mapping[str, Mapping[str, Any]]]  # component -> host -> answer
+
+
+class Kind(IntEnum):
+    """A machine's first kind is its cause."""
+
+    UNREACHABLE = auto()
+    DISK = auto()
+    CUT_OFF = auto()
+    LOST = auto()
+    EXPIRED = auto()
+    MISSING = auto()
+    STOPPED = auto()
+    HANGS = auto()
+    FAILS = auto()
+    IDLE = auto()
+    UNFINISHED = auto()
+
+
+# A daemon also shows these when another machine is at fault.
+SYMPTOMS = (Kind.FAILS, Kind.IDLE)
+
+
+@dataclass(frozen=True)
+class Fault:
+    host: str
+    kind: Kind
+    text: str
+    component: str = ""  # "" for the whole machine
+
+
+def _name_disk_fault(said: str) -> str:
+    return f"a disk is {'read-only' if 'read-only' in said.lower() else 'full'}: {said}"
+
+
+def _find_machine_fault(hostvars: Any, groups: Groups, host: str) -> Fault | None:
+    variables = raw(hostvars, host)
+    units, problem = variables.get(UNITS, {}), variables.get("_common_machine", {}).get("problem")
+    if units.get("unreachable") or problem:
+        reason = str(units.get("msg", "") if units.get("unreachable") else problem["reason"])
+        if full := TAKES_NOTHING.search(reason):
+            return Fault(host, Kind.DISK, _name_disk_fault(full[0]))
+        return Fault(host, Kind.UNREACHABLE, f"unreachable ({last_words(reason)})")
+    if disks := list_disk_problems(hostvars, groups, host):
+        return Fault(host, Kind.DISK, _name_disk_fault(disks[0].partition(f"host {host}: ")[2] or disks[0]))
+    return None
+
+
+def find_cuts(connections: Mapping[str, Mapping[str, Mapping[str, str]]], answers: Answers) -> Iterator[Fault]:
+    """Yield the fewest machines that explain the failed connections. connections: machine -> peer -> component -> error.
+
+    A connection counts only if the daemon's own machine could make it.
+    """
+    broken: dict[str, dict[str, str]] = {host: {} for host in connections}
+    for host, peers in connections.items():
+        for peer, errors in peers.items():
+            for component, error in errors.items():
+                if error and connections.get(peer, {}).get(peer, {}).get(component) == "":
+                    broken[host][peer] = f"{host} to {error}"
+                    broken[peer].setdefault(host, f"{host} to {error}")
+
+    def weigh_blame(host: str) -> tuple[int, int]:
+        serving = [name for name in ENSEMBLES if answers.get(name, {}).get(host, {}).get("healthy")]
+        return len(broken[host]), -len(serving)
+
+    while any(broken.values()):
+        host = max(broken, key=weigh_blame)
+        lost = broken.pop(host)
+        for peer in lost:
+            del broken[peer][host]
+        yield Fault(host, Kind.CUT_OFF, f"cannot reach {join_names(sorted(lost))} (from {lost[min(lost)]})")
+
+
+def _judge_unit(unit: str, seen: Mapping[str, Any], answer: Mapping[str, Any] | None) -> tuple[Kind, str] | None:
+    """Return what is wrong with a unit. answer: None for a unit that is not queried."""
+    daemon = seen["daemons"][unit]
+    if answer and answer["healthy"]:  # it is newer than the look at the unit
+        return None
+    if not daemon["active"]:
+        if unit not in seen.get("units", [unit]):
+            return Kind.MISSING, "is not installed"
+        if "ActiveState=activating" in daemon.get("words", ""):
+            return Kind.FAILS, "keeps failing"
+        return Kind.STOPPED, "is stopped"
+    if daemon.get("hangs"):
+        return Kind.HANGS, daemon["hangs"]
+    if not answer:
+        return None
+    if daemon.get("just_restarted"):
+        return Kind.FAILS, "keeps failing"
+    verb = "answer" if answer["mode"] in ("silent", "down", "unknown") else "serve"
+    return Kind.IDLE, f"does not {verb} ({answer['message']})"
+
+
+def _find_unit_faults(
+    component: str, host: str, seen: Mapping[str, Any], answer: Mapping[str, Any] | None, errors: Mapping[str, Any]
+) -> Iterator[Fault]:
+    if expired := list_expired(component, seen):
+        end = datetime.datetime.fromtimestamp(seen["certificates"][expired[0]], datetime.timezone.utc)
+        yield Fault(host, Kind.EXPIRED, f"the certificate expired on {end:%F}", component)
+    queried = next(iter(COMPONENTS[component].ports.values()), "")
+    for unit in seen.get("daemons", {}):
+        if not (verdict := _judge_unit(unit, seen, answer if unit == queried else None)):
+            continue
+        kind, words = verdict
+        error = errors.get(unit, {}) if kind in SYMPTOMS else {}
+        if error.get("unreadable") and component in ENSEMBLES:
+            kind, words = Kind.LOST, "cannot read its state"
+        yield Fault(host, kind, f"{unit.removesuffix('.service')} {words}{_quote(error)}", component)
+
+
+def _quote(error: Mapping[str, Any]) -> str:
+    return f". Its last error: {error['line']}" if error.get("line") else ""
+
+
+def _find_loss(
+    component: str, host: str, seen: Mapping[str, Any], loss: Loss | None, errors: Mapping[str, Any]
+) -> Fault | None:
+    """Return the fault of a member whose disk lacks the state. A machine without the component joins by an ordinary run."""
+    if not loss or host not in loss.lost or (seen["settings"] is None and not loss.majority_lost):
+        return None
+    unit = COMPONENTS[component].units[0]
+    words = "has lost its state"
+    if host in loss.damaged:
+        words = f"cannot read its state ({loss.damaged[host]}){_quote(errors.get(unit, {}))}"
+    return Fault(host, Kind.LOST, f"{unit.removesuffix('.service')} {words}", component)
+
+
+def list_leaderless(groups: Groups, answers: Answers) -> list[str]:
+    """Return the ensembles without a leader that serves."""
+    found = []
+    for component in filter(groups.get, ENSEMBLES):
+        if not any(answer["healthy"] and answer["mode"] in LEADING for answer in answers.get(component, {}).values()):
+            found.append(component)
+    return found
+
+
+def _drop_consequences(faults: list[Fault], groups: Groups, leaderless: list[str]) -> list[Fault]:
+    """Return the faults without the symptoms of components that only wait for another member or component."""
+    waiting = set()
+    for component, card in COMPONENTS.items():
+        needs = ["zookeeper"] if component == "cluster_balancer" else card.needs
+        if any(needed in leaderless or needed in waiting for needed in needs):
+            waiting.add(component)
+    for fault in faults:
+        for component in leaderless if fault.kind not in SYMPTOMS else []:
+            if fault.component in ("", component) and fault.host in groups[component]:
+                waiting.add(component)
+    return [fault for fault in faults if fault.kind not in SYMPTOMS or fault.component not in waiting]
+
+
+def find_faults(
+    hostvars: Any, groups: Groups, looks: Looks, answers: Answers, losses: Mapping[str, Loss]
+) -> list[Fault]:
+    """Return the faults that need a remedy, the most basic first."""
+    hosts = groups.get("aurora_cluster", [])
+    examined = {host: raw(hostvars, host).get(OUTAGE, {}) for host in hosts}
+    faults = [fault for host in hosts if (fault := _find_machine_fault(hostvars, groups, host))]
+    faults += find_cuts(
+        {host: said["connections"] for host, said in examined.items() if "connections" in said}, answers
+    )
+    out = {fault.host for fault in faults}
+    for component, seen_by_host in looks.items():
+        for host, seen in seen_by_host.items():
+            if host in out:
+                continue
+            errors = examined.get(host, {}).get("errors", {})
+            if lost := _find_loss(component, host, seen, losses.get(component), errors):
+                faults.append(lost)
+            else:
+                faults += _find_unit_faults(component, host, seen, answers.get(component, {}).get(host), errors)
+    for host in looks["zookeeper"]:
+        if not faults and "/aurora" in raw(hostvars, host).get("_common_acls", {}).get("closed", []):
+            text = "a run was left unfinished: the ACL of the znode /aurora, where services announce themselves, is not set"
+            faults.append(Fault(host, Kind.UNFINISHED, text))
+    faults = _drop_consequences(faults, groups, list_leaderless(groups, answers))
+    explained = {fault.host for fault in faults if fault.kind not in SYMPTOMS}
+    faults = [fault for fault in faults if fault.kind not in SYMPTOMS or fault.host not in explained]
+    return sorted(faults, key=lambda fault: fault.kind)
+
+
+def describe_causes(faults: list[Fault]) -> list[str]:
+    """Return one line for each machine, with its faults of the first kind."""
+    first: dict[str, Kind] = {}
+    texts: dict[str, list[str]] = {}
+    for fault in faults:
+        if first.setdefault(fault.host, fault.kind) == fault.kind:
+            texts.setdefault(fault.host, []).append(fault.text)
+    return [f"{host}: {'; '.join(dict.fromkeys(said))}" for host, said in texts.items()]

@@ -1,0 +1,131 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The first lines of the status in an outage: one cause for each machine, and its command."""
+
+from __future__ import annotations
+
+import shlex
+
+import pytest
+from ansible import context
+from ansible_collections.aurora.cluster.plugins.module_utils._look.last_error import select_error
+from ansible_collections.aurora.cluster.plugins.module_utils._look.unit import telling
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import answers, remedies
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.status import cluster_status
+from members import GROUP, UNITS, member
+
+DAEMONS = ("zookeeper", "mesos_master", "mesos_slave", "aurora_scheduler")
+GROUPS = dict.fromkeys(("aurora_cluster", *DAEMONS), GROUP)
+SITE = "ansible-playbook aurora.cluster.site"
+
+
+def put(cluster, host, component, mode="none", **changes):
+    seen = member(component, mode, units=[UNITS[component]], **changes)
+    cluster[host]["ansible_facts"][f"aurora_cluster_{component}"] = seen
+
+
+@pytest.fixture
+def cluster(monkeypatch):
+    """Three healthy machines, of which b leads everything."""
+    monkeypatch.setattr(context, "CLIARGS", {})
+    hostvars = {}
+    for host in GROUP:
+        hostvars[host] = {
+            "ansible_facts": {},
+            "_common_machine": {"asked": 1},
+            answers.UNITS: {"stdout_lines": ["active"] * 5},
+            answers.STATE: {"members": {}, "agents": [], "tasks": [], "problems": []},
+            answers.OUTAGE: {"errors": {}, "connections": {peer: {"zookeeper": ""} for peer in GROUP}},
+        }
+        for component in DAEMONS:
+            put(hostvars, host, component, "leader" if host == "b" else "follower")
+    return hostvars
+
+
+def diagnose(cluster):
+    status = cluster_status(GROUPS, cluster, [])
+    return status["problems"], [step.partition("Run: ")[2] for step in status["advice"]]
+
+
+def test_a_healthy_cluster_is_not_examined(cluster):
+    assert diagnose(cluster) == ([], [])
+    assert answers.list_hosts_to_examine(cluster, GROUPS) == "all:!all"
+
+
+def test_only_the_machine_that_is_cut_off_is_blamed(cluster):
+    for component in DAEMONS:
+        put(cluster, "a", component)
+    for host, peer in ("ab", "ac", "ba", "ca"):
+        cluster[host][answers.OUTAGE]["connections"][peer]["zookeeper"] = f"{peer}:2181: timed out"
+    assert diagnose(cluster) == (["a: cannot reach b, c (from a to b:2181: timed out)"], [""])
+    assert answers.choose_asker(cluster, GROUPS, GROUP) == "b"
+    assert answers.list_hosts_to_examine(cluster, GROUPS) == GROUP
+
+
+def test_what_follows_from_a_lost_quorum_is_left_out(cluster):
+    for host in GROUP:
+        for component in DAEMONS:
+            put(cluster, host, component)
+        for peer in "ab":
+            cluster[host][answers.OUTAGE]["connections"][peer]["zookeeper"] = "Connection refused"
+    put(cluster, "a", "zookeeper", unit_active=False)
+    put(cluster, "b", "zookeeper", "silent", unit_hangs="does not answer")
+    assert diagnose(cluster) == (["a: zookeeper is stopped", "b: zookeeper does not answer"], [SITE])
+
+
+@pytest.mark.parametrize(
+    ("hosts", "command"),
+    [
+        ("c", "restart -e restart_components=mesos_master -e restart_reinit=c"),
+        ("ac", "restore -e restore_from=b -e aurora_cluster_confirm=example"),
+    ],
+)
+def test_damaged_members_are_quoted_and_get_one_command(cluster, hosts, command):
+    for host in hosts:
+        put(cluster, host, "mesos_master", "down", unit_just_restarted=True)
+        cluster[host][answers.OUTAGE]["errors"]["mesos-master.service"] = select_error("Corruption: bad", 1)
+    assert diagnose(cluster) == (
+        [f"{host}: mesos-master cannot read its state. Its last error: Corruption: bad" for host in hosts],
+        [f"ansible-playbook aurora.cluster.{command}"],
+    )
+
+
+def test_an_expired_certificate_is_a_cause_while_old_connections_work(cluster):
+    expired = {"unit_expired": ["/x.pem"], "unit_differs": {"/x.pem": "content"}, "certificates": {"/x.pem": 10**9}}
+    put(cluster, "a", "zookeeper", "follower", **expired)
+    assert diagnose(cluster) == (["a: the certificate expired on 2001-09-09"], [SITE])
+
+
+def test_a_missing_acl_is_a_cause(cluster):
+    cluster["a"]["_common_acls"] = {"closed": ["/aurora"]}
+    [problem], commands = diagnose(cluster)
+    assert ("unfinished" in problem, commands) == (True, [SITE])
+
+
+def test_a_full_disk_that_keeps_ansible_out_is_named(cluster):
+    cluster["a"][answers.UNITS] = {"unreachable": True, "msg": "mkdir: '/root/.ansible': No space left on device"}
+    assert diagnose(cluster)[0][0].startswith("a: a disk is full")
+
+
+def test_a_command_repeats_the_inventory_but_no_password(monkeypatch):
+    given = {"inventory": ("my hosts",), "extra_vars": ("@more.yml", "password=x"), "ask_vault_pass": True}
+    monkeypatch.setattr(context, "CLIARGS", given)
+    words = shlex.split(remedies.write_command("site"))
+    assert words[2:] == ["-i", "my hosts", "-e", "@more.yml", "--ask-vault-pass", "aurora.cluster.site"]
+
+
+@pytest.mark.parametrize(
+    ("journal", "line", "unreadable"),
+    [
+        ("java.io.EOFException\n" + "INFO Processing srvr command from /a\n" * 99, "java.io.EOFException", False),
+        ("Corruption: old\nStarted a.service - A.\nINFO fine", "", False),
+        (
+            "Started A.\nERROR Unable to load database on disk\nERROR Exiting",
+            "ERROR Unable to load database on disk",
+            True,
+        ),
+        ("ERROR Unable to load database on disk\nlog.1 (Permission denied)", "log.1 (Permission denied)", False),
+    ],
+    ids=["polls", "mended", "damaged", "no right"],
+)
+def test_the_last_error_is_the_daemons_own_since_its_start(journal, line, unreadable):
+    assert select_error(telling(journal, 25), 1) == {"line": line, "unreadable": unreadable}
