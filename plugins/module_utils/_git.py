@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Ask git about the controller's files, and keep files with secrets out of it."""
+"""Ask git about the controller's files, and keep files with secrets out of it. The client has this file too, by a link."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ import re
 import shlex
 import stat
 import subprocess
+import tempfile
 
 
 def find_repository(directory: str) -> str | None:
@@ -42,6 +43,23 @@ def list_tracked(top: str) -> set[str]:
     """Return the absolute paths of the files that a repository and its submodules track."""
     names = run_git(top, "ls-files", "-z", "--recurse-submodules") or ""
     return {os.path.join(top, name) for name in names.split("\0") if name}
+
+
+def list_ignored(directory: str) -> set[str] | None:
+    """Return the absolute paths that git ignores in a directory, or None if git cannot tell.
+
+    An ignored directory stands for its content. Outside a repository, the .gitignore files count all the same.
+    """
+    question = ("ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory")
+    if top := find_repository(directory):
+        names = run_git(top, *question)
+    else:
+        with tempfile.TemporaryDirectory() as empty:
+            run_git(empty, "init")
+            names = run_git(empty, "-C", directory, f"--work-tree={directory}", *question)
+    if names is None:
+        return None
+    return {os.path.normpath(os.path.join(top or directory, name)) for name in names.split("\0") if name}
 
 
 def keep_out_of_git(path: str) -> str:

@@ -40,6 +40,18 @@ options:
   content:
     description: The text of the job file. It cannot include other files.
     type: str
+  directories:
+    description:
+      - Directories on the controller for C(Unpack) in O(content). With V(shop/app), the job file says C(Unpack("app"\)).
+      - A O(file) needs no such list, because its directories are beside it on the machine.
+    type: list
+    elements: path
+    version_added: 1.2.0
+  archives:
+    description: Internal. The action plugin passes the packed O(directories) in it.
+    type: dict
+    default: {}
+    version_added: 1.2.0
   bind:
     description:
       - Values for the variables of the job file, by their names.
@@ -174,6 +186,7 @@ import time
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
+from ansible_collections.aurora.cluster.plugins.module_utils._packing import extract_archives
 
 NETWORK = 7  # the client's code for a scheduler that cannot be found
 LATE = 124  # of timeout(1)
@@ -231,7 +244,7 @@ class Job:
             code, out, err = self.module.run_command([self.timeout, f"{left:.1f}", self.client, *arguments])
             self.changed |= arguments[:2] in CHANGING and code in (0, LATE)
         self.complaint = err.strip()
-        for warning in re.findall(r"(?m)^WARNING: (.*watch.secs=.*)", err):
+        for warning in re.findall(r"(?m)^WARNING: (.*(?:watch.secs=|leaves out|has not run).*)", err):
             self.module.warn(f"{self.key}: {warning}")
         command = " ".join(["aurora", *arguments])
         if code == LATE:
@@ -239,6 +252,8 @@ class Job:
             known = f"the job did not start running {late}: {self.waits_for}"
             self.fail(known if self.waits_for else f"{command} did not finish {late}")
         if code not in accept:
+            if self.module.params["content"] and re.search("UnpackError: .* is not a directory", err):
+                err += "Name the controller's directory in the option directories"
             self.fail(
                 f"{command} failed with exit code {code}: {(err or out).strip()}", rc=code, stdout=out, stderr=err
             )
@@ -307,7 +322,10 @@ def written(module: AnsibleModule) -> str | None:
     """The path of the job file, which is made of the content where that is given."""
     if module.params["content"] is None:
         return module.params["file"]
-    path = os.path.join(module.tmpdir, "content.aurora")
+    top = os.path.join(module.tmpdir, "job")
+    os.mkdir(top)
+    extract_archives(module.run_command, module.params["archives"], top)
+    path = os.path.join(top, ".content.aurora" if "." in module.params["archives"] else "content.aurora")
     with open(path, "w", encoding="utf-8") as file:
         file.write(module.params["content"])
     return path
@@ -331,13 +349,15 @@ def main() -> None:
             "state": {"type": "str", "choices": ["present", "updated", "restarted", "absent"], "default": "present"},
             "file": {"type": "path"},
             "content": {"type": "str"},
+            "directories": {"type": "list", "elements": "path"},
+            "archives": {"type": "dict", "default": {}, "no_log": True},
             "bind": {"type": "dict", "default": {}},
             "wait": {"type": "bool", "default": True},
             "watch_secs": {"type": "int", "default": 30},
             "timeout": {"type": "int", "default": 300},
             "client": {"type": "str", "default": "aurora"},
         },
-        mutually_exclusive=[("file", "content")],
+        mutually_exclusive=[("file", "content"), ("file", "directories")],
         required_if=[("state", "updated", ("file", "content"), True), ("state", "present", ("file", "content"), True)],
         supports_check_mode=True,
     )

@@ -298,7 +298,7 @@ def main() -> None:
         if "archive" not in step:
             module.exit_json(changed=False, **client.run("plan", given))
         found = read(module, client, step["archive"])
-        about = {name: found.pop(name) for name in ("errors", "used", "listed")}
+        about = {name: found.pop(name, []) for name in ("errors", "used", "listed", "packed")}
         planned = {} if about["errors"] else client.run("plan", {**given, "read": found})
         module.exit_json(changed=False, others=found["others"], **about, **planned)
     given = {name: wanted[name] for name in ("at_once", "keep_going", "timeout")}

@@ -66,14 +66,14 @@ def play(installed, world, tmp_path):
     environment["ANSIBLE_STDOUT_CALLBACK"] = "ansible.builtin.default"  # with what each task did
     environment |= {"ANSIBLE_CONFIG": str(REPO / "ansible.cfg"), "PATH": f"{installed}/usr/bin:{os.environ['PATH']}"}
 
-    def run(*arguments, **variables):
+    def run(*arguments, playbook=REPO / "playbooks/jobs.yml", **variables):
         given = {"jobs_from": "jobs", "jobs_bind": "version=1", "jobs_user": "root", **variables}
         done = subprocess.run(
             [
                 "ansible-playbook",
                 "-i",
                 "inventory.json",
-                REPO / "playbooks/jobs.yml",
+                playbook,
                 "-e",
                 json.dumps(given),
                 *arguments,

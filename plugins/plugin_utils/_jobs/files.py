@@ -14,7 +14,14 @@ import os
 import re
 import stat
 import tarfile
+from dataclasses import asdict
 
+from ansible_collections.aurora.cluster.plugins.module_utils._packing import (
+    Packed,
+    PackingError,
+    pack_files,
+    select_files,
+)
 from ansible_collections.aurora.cluster.plugins.module_utils._text_file import decode
 from ansible_collections.aurora.cluster.plugins.plugin_utils._jobs.reach import Reach, is_below
 
@@ -45,6 +52,7 @@ class Bundle:
         self.refused: set[str] = set()  # the real paths that job files last asked for in vain
         self.incomplete: set[str] = set()  # the directories that they last saw without untracked files
         self.entries: dict[str, str] = {"/": DIRECTORY}  # by real path
+        self.packed: dict[str, dict] = {}  # the directories of Unpack, by the path that a job file gave
         self.size = 0
         self.version = 0  # rises with each addition
         self.searched: set[str] = set()
@@ -114,6 +122,16 @@ class Bundle:
             if (real := self.add(path)) and self.entries.get(real) == DIRECTORY:
                 self.add_listing(real)
         return self.version != before
+
+    def pack_directories(self, paths: list[str]) -> bool:
+        """Pack the directories that job files have named in Unpack. Return whether any of them is new."""
+        new = [path for path in paths if path not in self.packed]
+        for path in new:
+            try:
+                self.packed[path] = asdict(pack_within(self.reach, path))
+            except PackingError as error:
+                self.packed[path] = {"error": str(error)}
+        return bool(new)
 
     def add_listing(self, directory: str) -> None:
         """Add the names in a directory that a job file has listed, and keep what the job file cannot see there."""
@@ -232,13 +250,26 @@ class Bundle:
             caller = ""
         lists = {"jobs": [*self.jobs], "json": [path for path in self.json if path not in self.jobs]}
         relative = {name: [os.path.relpath(path, self.top) for path in paths] for name, paths in lists.items()}
-        manifest = json.dumps({**more, **relative, "top": self.top, "caller": caller}).encode()
+        manifest = json.dumps({**more, **relative, "top": self.top, "caller": caller, "packed": self.packed}).encode()
         with tarfile.open(archive, "w", format=tarfile.GNU_FORMAT) as tar:
             member = tarfile.TarInfo("manifest.json")
             member.size = len(manifest)
             tar.addfile(member, io.BytesIO(manifest))
             for path, kind in sorted(self.entries.items()):
                 add_member(tar, path, kind)
+
+
+def pack_within(reach: Reach, directory: str) -> Packed:
+    """Pack a directory, if job files may read all of its files that would travel. Raises PackingError."""
+    if not is_possible(directory):
+        raise PackingError(f"{directory!r} is not a directory")
+    if not reach.allows(real := os.path.realpath(directory)):
+        raise PackingError(reach.explain_refusal(real))
+    selection = select_files(real, reach.is_secret)
+    for path in selection.files:
+        if not reach.allows(path):
+            raise PackingError(reach.explain_refusal(path))
+    return pack_files(selection)
 
 
 def is_possible(path: str) -> bool:

@@ -7,9 +7,7 @@ All paths here are real paths, so neither a link nor `..` changes the answer.
 
 from __future__ import annotations
 
-import contextlib
 import functools
-import json
 import os
 import re
 from collections.abc import Iterable, Mapping
@@ -17,13 +15,12 @@ from typing import Any
 
 from ansible import constants, context
 from ansible_collections.aurora.cluster.plugins.module_utils import _git
+from ansible_collections.aurora.cluster.plugins.module_utils._secret_files import (
+    PRIVATE_NAMES,
+    holds_login,
+    holds_secrets,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import cluster_name
-from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import PASSWORDS
-
-# The default directories of secrets and members' settings, also those of other clusters. A CI keeps its token in git's settings, also in a submodule's.
-PRIVATE_NAMES = r"\.secrets|client-settings|\.git/(.+/)?config(\.worktree)?|\.git-credentials"
-BACKUP = re.compile(r".+-\d{8}T\d{6}Z.*")
-MOST_SETTINGS_BYTES = 1 << 16
 
 
 def make_real(path: str) -> str:
@@ -32,29 +29,6 @@ def make_real(path: str) -> str:
 
 def is_below(path: str, places: Iterable[str]) -> bool:
     return any(path == place or path.startswith(f"{place.rstrip('/')}/") for place in places)
-
-
-def holds_secrets(directory: str) -> bool:
-    """Recognise the secrets directory or a backup of any cluster by its files, because the user chooses the place."""
-    if BACKUP.fullmatch(os.path.basename(directory)) and os.path.isfile(f"{directory}/manifest.json"):
-        return True
-    if os.path.isfile(f"{directory}/ca.key") and os.path.isfile(f"{directory}/.gitignore"):
-        with contextlib.suppress(OSError), open(f"{directory}/.gitignore", "rb") as stream:
-            if stream.read(3) == b"*\n":
-                return True
-    return sum(os.path.isfile(f"{directory}/{name}") for name in PASSWORDS) > len(PASSWORDS) // 2
-
-
-def holds_login(path: str) -> bool:
-    """Recognise a member's settings by their content, because the user chooses the place."""
-    with contextlib.suppress(OSError, ValueError, RecursionError):
-        if path.endswith(".json") and os.path.isfile(path) and os.path.getsize(path) <= MOST_SETTINGS_BYTES:
-            with open(path, "rb") as stream:
-                entries = json.load(stream)
-            for entry in entries if isinstance(entries, list) else []:
-                if isinstance(entry, dict) and {"slave_root", "login", "password"} <= entry.keys():
-                    return True
-    return False
 
 
 class Reach:

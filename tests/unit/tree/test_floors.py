@@ -21,6 +21,8 @@ def imports(path: Path) -> set[str]:
         if isinstance(node, ast.ImportFrom) and (node.module or "").startswith(OURS):
             module = node.module.removeprefix(OURS).replace(".", "/")
             found |= {module, *(f"{module}/{name.name}" for name in node.names)}
+        elif isinstance(node, ast.ImportFrom) and node.level == 1:  # in a file that Aurora's programs have too
+            found.add(f"{path.parent.relative_to(PLUGINS)}/{node.module}")
     return found & FILES.keys()
 
 

@@ -10,6 +10,7 @@ from ...common.reasons import summarize_reason
 from ...common.states import KEY, TERMINAL
 from ..clusters import clusters
 from ..exit_codes import BAD_PARAMETER, FAILED, TIMEOUT, Exit, tell, wait
+from ..job_files.packed_text import show_files
 from .command import ACTIVE, Command, Task, group_by_instance, id_of, instance_of, is_service, last_event, moment, spans
 from .launches import Launch
 from .terminal import make_safe
@@ -190,7 +191,7 @@ def json_of(config: dict[str, Any]) -> Any:
     """What the executor gets, which another client may have written in its own way."""
     executor = config.get("executorConfig", {})
     try:
-        return json.loads(executor["data"])
+        return show_files(json.loads(executor["data"]))
     except (KeyError, ValueError):
         return executor
 

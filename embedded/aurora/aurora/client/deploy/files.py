@@ -19,6 +19,7 @@ from ...common.states import KEY
 from ...common.text import read_text
 from ..job_files import config
 from . import one_file
+from .directories import Directories
 from .isolation import Copy, ProcessEndedError, run_in_fork
 from .scope import within
 from .tracing import OF_THE_USER
@@ -52,6 +53,7 @@ class Files:
         self.images: dict[str, str] = {}
         self.used: set[str] = set()
         self.listed: set[str] = set()
+        self.packed: set[str] = set()
         self.unread: list[str] = []  # patterns for the keys of JSON jobs that were not read
 
     def read(self, path: str) -> None:
@@ -119,6 +121,7 @@ class Files:
         self.images.update(found["images"])
         self.used.update(found["used"])
         self.listed.update(found["listed"])
+        self.packed.update(found["packed"])
         return found
 
     def keep(self, kept: dict[str, Plain], key: str, new: Plain, what: str, name: str) -> None:
@@ -207,7 +210,7 @@ def prepare_forks() -> None:
 def main() -> None:
     """Read {"cluster", "only", "archive"} from standard input, and print what the files say.
 
-    `used` and `listed` are the controller's paths that the files asked for, so that it can send the missing files.
+    `used`, `listed` and `packed` are the controller's paths that the files asked for, so that it can send the missing files.
     """
     answer = os.fdopen(os.dup(1), "w")
     os.dup2(2, 1)  # for whatever job files print
@@ -219,7 +222,8 @@ def main() -> None:
     environment = manifest["environment"]
     if user := environment.get("USER") or environment.get("LOGNAME"):  # getpass.getuser() looks at both
         environment = {"USER": user, "LOGNAME": user, **environment}
-    request = one_file.Request(asked["cluster"], [*manifest["bind"].items()], asked["only"], environment)
+    directories = Directories(copy.root, manifest.get("packed", {}))
+    request = one_file.Request(asked["cluster"], [*manifest["bind"].items()], asked["only"], environment, directories)
     files = Files(request, copy, manifest["caller"] and copy.root + manifest["caller"])
     prepare_forks()
     for path in manifest["jobs"]:
@@ -230,6 +234,9 @@ def main() -> None:
     for name, paths in (("used", files.used), ("listed", files.listed)):
         inside = (path for path in paths if path.startswith(f"{copy.root}/") and "__pycache__" not in path)
         found[name] = sorted(urllib.parse.quote(os.fsencode(path.removeprefix(copy.root))) for path in inside)
+    found["packed"] = sorted(urllib.parse.quote(os.fsencode(path.removeprefix(copy.root))) for path in files.packed)
+    if any(path.removeprefix(copy.root) not in directories.answers for path in files.packed):
+        found["errors"].append("Unpack needs aurora.cluster 1.2 or later on the controller")  # which reads again
     with answer:  # a job that names its own directory gets the controller's, as with `aurora`
         answer.write(json.dumps(found).replace(json.dumps(copy.root)[1:-1], ""))
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What one job file says, as plain data. The file may change the process in any way."""
 
+import functools
 import gc
 import json
 import os
@@ -11,8 +12,9 @@ import time
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from ..job_files import config, describe
+from ..job_files import config, describe, unpack
 from ..watch_time import note_short_update
+from .directories import Directories
 from .scope import add_short_forms, may_be_within
 from .tracing import Trace
 
@@ -27,6 +29,7 @@ class Request(NamedTuple):
     bindings: list[tuple[str, str]]
     only: list[str]
     environment: dict[str, str]
+    directories: Directories | None = None
 
     def selects(self, key: str) -> bool:
         return not self.only or may_be_within(key, add_short_forms(self.only, self.cluster))
@@ -43,6 +46,7 @@ def make_empty_result(error: str = "") -> Plain:
         "notes",
         "used",
         "listed",
+        "packed",
         "variables",
         "images",
     )
@@ -66,6 +70,8 @@ def read_file(path: str, directory: str, request: Request, images: dict[str, str
 
     config.find_digest, config.tell = find_image, found["notes"].append  # type: ignore[assignment,attr-defined]
     config.HOW_TO_BIND = "set NAME: VALUE in jobs_bind, or in the option bind of the module"
+    if request.directories:
+        unpack.pack_directory = functools.partial(request.directories.find_packed, found["packed"])
     gc.set_threshold(50_000)  # each collection touches, and thereby copies, memory pages of the parent
     os.chdir(directory)
     set_environment(request.environment)

@@ -21,7 +21,7 @@ with warnings.catch_warnings():
     from pystachio import Empty, Ref
     from pystachio.config import Config, FileExecutor, exec_function, relativize
 
-    from . import describe, misfit, python2, schema, stand_ins
+    from . import describe, misfit, python2, schema, stand_ins, unpack
 
     if sys.modules["pkg_resources"] is None:
         del sys.modules["pkg_resources"]
@@ -105,7 +105,7 @@ class File(Config):
     @classmethod
     def load_schema(cls, environment: dict[str, Any], schema_text: str | None = None) -> None:
         super().load_schema(environment, schema_text)
-        environment.update(schema.NAMES | python2.NAMES)
+        environment.update(schema.NAMES | python2.NAMES, Unpack=unpack.make_word(Reader.reading, tell))
         for name in UPSTREAMS:
             vars(sys.modules.setdefault(name, types.ModuleType(name))).update(WORDS | schema.NAMES, log=logging)
 

@@ -8,6 +8,8 @@ replacing tasks in which nothing changes.
 import json
 from typing import Any
 
+from .packed_text import show_files
+
 Config = dict[str, Any]
 TASKS_ONLY = {"task", "health_check_config"}  # what the embedded scheduler's earlier clients wrote
 
@@ -38,7 +40,7 @@ def means(old: str, new: str) -> bool:
         return False
     if given <= TASKS_ONLY and "announce" not in after:
         return all(before[name] == after[name] for name in given)
-    return before == after
+    return show_files(before) == show_files(after)
 
 
 def kept(config: Config, running: list[Config]) -> Config:

@@ -8,9 +8,10 @@ import subprocess
 import tarfile
 
 import pytest
+from ansible_collections.aurora.cluster.plugins.module_utils import _secret_files
 from ansible_collections.aurora.cluster.plugins.plugin_utils._jobs import files as job_files
 from ansible_collections.aurora.cluster.plugins.plugin_utils._jobs.reach import Reach
-from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import PASSWORDS, Secrets
 
 PRIVATE = ["private/note.txt", "private/settings.py", "repo/notes.txt", "repo/teams-old/a.txt"]
 SECRETS = [
@@ -139,3 +140,7 @@ def test_the_settings_of_a_repository_do_not_widen_the_reach(home):
     git(home / "repo/teams", "config", "core.fsmonitor", f"touch {home}/started")
     assert not collect(home).reach.allows(f"{home}/private/note.txt")
     assert not (home / "started").exists()
+
+
+def test_a_secrets_directory_is_recognised_by_the_files_that_the_collection_writes():
+    assert _secret_files.PASSWORDS == PASSWORDS

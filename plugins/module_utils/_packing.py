@@ -1,0 +1,159 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Pack a small directory that travels inside a job. Everybody can read a job, so private files are left out.
+
+The client has this file too, by a link. So the controller and the client make the same archive of the same files.
+"""
+
+from __future__ import annotations
+
+import base64
+import gzip
+import io
+import os
+import tarfile
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from ._git import find_repository, list_ignored, run_git
+from ._secret_files import USUAL_NAME, holds_key, is_cluster_secret
+
+KB = 2**10
+MOST_PACKED = 90 * KB  # as Base64, this fits into one command line, which Linux limits to 128 KB
+MOST_BYTES, MOST_FILES = 10 * KB * KB, 2000  # before compression
+OTHER_FORM = 'Put an archive on a web server, and write Unpack("https://…", sha256="…")'
+
+
+class PackingError(Exception):
+    """The directory cannot travel inside a job. The message says why."""
+
+
+@dataclass
+class Packed:
+    archive: str  # a .tar.gz in Base64
+    left_out: list[str]  # what the user may not expect to be missing, each with its reason
+
+
+@dataclass
+class Selection:
+    """The part of a directory that may travel. All paths are real paths."""
+
+    top: str
+    is_secret: Callable[[str], bool]
+    files: dict[str, bytes] = field(default_factory=dict)
+    directories: set[str] = field(default_factory=set)
+    links: dict[str, str] = field(default_factory=dict)
+    ignored: set[str] = field(default_factory=set)
+    left_out: list[str] = field(default_factory=list)
+    size: int = 0
+
+    def leave_out(self, path: str, reason: str) -> None:
+        self.left_out.append(f"{os.path.relpath(path, self.top)!r} ({reason})")
+
+    def ask_git(self, directory: str) -> None:
+        """Learn what git ignores, if new rules begin in this directory."""
+        repository = find_repository(directory)
+        begins = directory in (self.top, repository) if repository else os.path.exists(f"{directory}/.gitignore")
+        if not begins:
+            return
+        ignored = list_ignored(directory)
+        if ignored is None:
+            raise PackingError(f"cannot tell what git ignores in {directory}. Install git, or repair the repository")
+        self.ignored |= ignored
+
+    def add_file(self, path: str) -> None:
+        self.size += os.path.getsize(path)
+        if self.size > MOST_BYTES:
+            raise PackingError(f"the files exceed the limit of {MOST_BYTES // KB // KB} MB at {path}. {OTHER_FORM}")
+        content = Path(path).read_bytes()
+        if holds_key(content):
+            self.leave_out(path, "a secret")
+        else:
+            self.files[path] = content
+
+    def add_entries(self, directory: str) -> list[str]:
+        """Add what is directly in a directory, and return its subdirectories."""
+        self.ask_git(directory)
+        if self.ignored.intersection(list_way(directory)):
+            return []
+        below = []
+        for name in sorted(os.listdir(directory)):
+            path = os.path.join(directory, name)
+            if name.startswith(".") or name == "__pycache__" or path in self.ignored:
+                continue
+            if USUAL_NAME.fullmatch(name) or is_cluster_secret(path) or self.is_secret(path):
+                self.leave_out(path, "a secret")
+            elif os.path.islink(path):
+                self.links[path] = os.path.realpath(path)
+            elif os.path.isdir(path):
+                self.directories.add(path)
+                below.append(path)
+            elif os.path.isfile(path):
+                self.add_file(path)
+            if len(self.files) + len(self.directories) + len(self.links) > MOST_FILES:
+                raise PackingError(f"the directory exceeds the limit of {MOST_FILES} files. {OTHER_FORM}")
+        return below
+
+    def drop_outward_links(self) -> None:
+        inside = {self.top, *self.files, *self.directories}
+        for path, target in list(self.links.items()):
+            if target not in inside:
+                del self.links[path]
+                self.leave_out(path, "a link to something that is not packed")
+
+
+def list_way(path: str) -> list[str]:
+    return [path, *map(str, Path(path).parents)]
+
+
+def select_files(directory: str, is_secret: Callable[[str], bool] = is_cluster_secret) -> Selection:
+    """Read a directory. is_secret knows further places of secrets. Raises PackingError."""
+    top = os.path.realpath(directory)
+    if not os.path.isdir(top):
+        raise PackingError(f"{top} is not a directory")
+    if is_secret(top) or any(map(is_cluster_secret, list_way(top))) or ".git" in Path(top).parts:
+        raise PackingError(f"{top} may hold secrets, and everybody can read a job")
+    selection, left = Selection(top, is_secret), [top]
+    try:
+        while left:
+            left += selection.add_entries(left.pop())
+    except OSError as error:
+        raise PackingError(f"cannot read {error.filename}: {error.strerror}") from None
+    if not selection.files:
+        raise PackingError(f"{top} has no files, apart from hidden files, secrets, and files that git ignores")
+    selection.drop_outward_links()
+    return selection
+
+
+def pack_files(selection: Selection) -> Packed:
+    """Return an archive without times and owners, so that unchanged files mean no update. Raises PackingError."""
+    stream = io.BytesIO()
+    with tarfile.open(fileobj=stream, mode="w", format=tarfile.GNU_FORMAT) as tar:
+        for path in sorted([*selection.directories, *selection.files, *selection.links]):
+            member, content = tarfile.TarInfo(os.path.relpath(path, selection.top)), selection.files.get(path, b"")
+            member.size = len(content)
+            member.mode = 0o755 if os.stat(path).st_mode & 0o100 else 0o644
+            if path in selection.directories:
+                member.type = tarfile.DIRTYPE
+            elif path in selection.links:
+                member.type = tarfile.SYMTYPE
+                member.linkname = os.path.relpath(selection.links[path], os.path.dirname(path))
+            tar.addfile(member, io.BytesIO(content))
+    archive = gzip.compress(stream.getvalue(), mtime=0)
+    if len(archive) > MOST_PACKED:
+        size = len(archive) // KB + 1
+        raise PackingError(
+            f"the compressed files have {size} KB, and the limit is {MOST_PACKED // KB} KB. {OTHER_FORM}"
+        )
+    return Packed(base64.b64encode(archive).decode(), selection.left_out)
+
+
+def extract_archives(run: Callable[..., object], archives: dict[str, str], top: str) -> None:
+    """Write the controller's archives as directories, of which the client makes the same archives. run is a module's run_command."""
+    for name, archive in archives.items():
+        directory = os.path.join(top, name)
+        os.makedirs(directory, exist_ok=True)
+        run(["tar", "-xzf", "-"], cwd=directory, data=base64.b64decode(archive), binary_data=True, check_rc=True)
+    if archives and find_repository(top):  # a repository in the user's home may ignore Ansible's directory
+        run_git(top, "init")
