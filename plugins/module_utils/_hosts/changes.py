@@ -25,13 +25,14 @@ def told(old: bytes, plan: Plan, request: Request) -> dict:
     inside = [index for block in plan.replaced for index in range(block.first, block.last + 1)]
     had = [(address, to_text(name)) for address, name in pairs_of(lines, inside)]
     wanted = [(address, name) for address, names in request.entries for name in names]
+    before = set(had)
     there = {(address, name.lower()) for address, name in wanted}
     return {
         "block": request.block,
         "entries": listed(wanted),
-        "added": listed(pair for pair in wanted if (pair[0], pair[1].lower()) not in had),
+        "added": listed(pair for pair in wanted if (pair[0], pair[1].lower()) not in before),
         "removed": listed(pair for pair in had if pair not in there),
-        "kept": listed(pair for pair in wanted if (pair[0], pair[1].lower()) in had),
+        "kept": listed(pair for pair in wanted if (pair[0], pair[1].lower()) in before),
         "adopted": [
             {"first_line": block.first + 1, "last_line": block.last + 1}
             for block in plan.replaced
