@@ -1,7 +1,7 @@
 ---
-# The one way in which an ensemble changes: imported with `_run_component` and `_run_title`, after look.yml. Who is down comes first, so that
-# a healthy member is never taken away while one is missing; then, one at a time, those that are new beside members that hold the data, which
-# must not outvote them; the followers; and the leader. In a resize newcomers are last, for the others have yet to learn of them.
+# The one way in which an ensemble changes: imported with `_run_component` and `_run_title`, after look.yml. Members that are down start first, so
+# that no healthy member stops while another is missing. Then, one at a time: new members, which must not outvote the members that hold the data;
+# members that do not serve; the followers; and the leader. In a resize, new members come last, because the others must learn of them first.
 # `_run_step` is another entry point of the role than main. Each play finds its machines by the plan, a fact; a syntax check knows no hostvars.
 - name: "Start {{ _run_title | default('an ensemble') }}"
   hosts: "{{ hostvars | default({}) | aurora.cluster.plan_hosts(_run_component | default(''), ['start', 'still', 'roll']) }}"

@@ -9,7 +9,7 @@ from typing import Any
 
 
 def is_out_of_service(answer: Mapping[str, Any]) -> bool:
-    """Return whether a member is known not to serve. One that denies access, or whose name is unknown, may serve others."""
+    """Return whether a member is known not to serve. A member that denies access, or whose name is unknown, may serve others."""
     if answer["mode"] in ("silent", "unknown"):
         return bool(answer.get("timed_out"))
     return not answer["healthy"]
@@ -22,10 +22,10 @@ def costs_no_quorum(daemon: str, own: Mapping[str, Any], others: Iterable[Mappin
     for answer in others:
         if is_out_of_service(answer):
             continue
-        # A ZooKeeper server serves only in a quorum, and the others alone are too few for one.
+        # A ZooKeeper server serves only in a quorum, and without this member the others are too few.
         if not answer["healthy"] or daemon == "zookeeper":
             return False
-        # A follower does not know whether its leader serves, but a leader that answers tells that itself.
+        # A follower does not know whether its leader serves, but a leader that answers reports that itself.
         leader_is_out = answer["mode"] == "follower" and own["mode"] == "leader"
         if answer.get("replicas", 0) >= quorum and not leader_is_out:
             return False

@@ -34,7 +34,7 @@ def collect_looks(hostvars: Any, groups: Groups) -> Looks:
 
 
 def choose_asker(hostvars: Any, groups: Groups, reachable: list[str]) -> str:
-    """The filter _asker: return the machine that queries all daemons. A leader's machine is not the one that is cut off."""
+    """The filter _asker: return the machine that queries all daemons. A leader's machine reaches a majority."""
     usable = [host for host in reachable if "asked" in raw(hostvars, host).get("_common_machine", {})]
     for component in ("mesos_master", "zookeeper"):
         for host in groups.get(component, []):

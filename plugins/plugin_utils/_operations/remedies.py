@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Say what mends each fault, with commands that a shell runs as they are printed."""
+"""Say what fixes each fault, with commands that a shell runs as they are printed."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Decide which members restart alone and which together, in a cluster that is not healthy. Pure, like the rest of the plan."""
+"""Decide which members restart one at a time and which together, in a cluster that is not healthy. Pure, like the rest of the plan."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def list_expired(component: str, seen: Mapping[str, Any]) -> list[str]:
 
 
 def _waits_for_others(component: str, looks: Mapping[str, Looks]) -> bool:
-    """Return whether a component that this one needs is out of service. The run mends that component first."""
+    """Return whether a component that this one needs is out of service. The run fixes that component first."""
     for needed in COMPONENTS[component].needs:
         if looks.get(needed) and not any(map(is_healthy, looks[needed].values())):
             return True
@@ -47,7 +47,7 @@ def _waits_for_others(component: str, looks: Mapping[str, Looks]) -> bool:
 
 
 def keep_voters_apart(component: str, rows: list[Row], looks: Mapping[str, Looks]) -> None:
-    """Let a member that does not serve restart alone, if it still votes or may serve again before its turn."""
+    """Let a member that does not serve restart in a turn of its own, if it still votes or may serve again before its turn."""
     # Beside members that hang, a member may find its quorum only after their turns.
     waits = _waits_for_others(component, looks) or any(map(is_silent, looks[component].values()))
     for row in rows:

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Who restarts alone, together or not at all in a cluster that is not healthy."""
+"""Who restarts by itself, together or not at all in a cluster that is not healthy."""
 
 from __future__ import annotations
 
