@@ -28,6 +28,7 @@ DIFFERENCES = {
     ("aurora-admin *", "-v"): (False, NO_EFFECT),
     ("thermos_executor", "--mesos-containerizer-path"): (None, NO_EFFECT),
     ("thermos_executor", "--no-create-user"): (None, NO_EFFECT),
+    ("thermos_executor", "--stop_timeout_in_secs"): (None, "a job gets the time to stop that it asks for"),
     ("thermos_executor", "--runner-logger-destination"): ("file", LATER),
     ("thermos_executor", "--runner-logger-mode"): ("standard", LATER),
     ("thermos_executor", "--runner-rotate-log-backups"): (5, LATER),

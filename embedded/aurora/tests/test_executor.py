@@ -24,8 +24,8 @@ def text(assigned):
 
 
 SCRIPT = (
-    f"import sys; sys.path.insert(0, {str(SOURCE)!r}); from aurora.executor import executor, task\n"
-    "task.GRACE = 1\n"
+    f"import sys; sys.path.insert(0, {str(SOURCE)!r}); from aurora.executor import executor, stopping\n"
+    "stopping.GRACE = 1\n"
     "executor.main()\n"
 )
 # Only for the tests of that wait: on a busy computer, a large task takes longer to arrive.

@@ -69,6 +69,11 @@ def port():
 
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self):
+            proxied = self.headers["X-Forwarded-Proto"] == "https"
+            if self.path.startswith("/forced/"):
+                self.path = self.path.removeprefix("/forced") if proxied else "/secure"
+            elif self.path == "/only-proxied" and proxied:
+                self.path = "/health"
             status, text = pages.get(self.path, (404, "nothing"))
             self.send_response(status)
             if status == 302:
@@ -112,13 +117,20 @@ def port():
     ],
 )
 def test_answer(port, endpoint, response, code, reason):
-    said = health.ask_http(port, HttpCheck(endpoint, response, code), 5)
+    said = health.HttpProbe(port, HttpCheck(endpoint, response, code), 5).ask()
     assert (said or "").startswith(f"GET http://localhost:PORT{reason}".replace("PORT", str(port)) if reason else "")
     assert bool(said) == bool(reason)
 
 
 def test_slow_answer_names_its_setting():
     with socket.create_server(("127.0.0.1", 0)) as deaf:
-        said = health.ask_http(deaf.getsockname()[1], HttpCheck(), 0.1)
+        said = health.HttpProbe(deaf.getsockname()[1], HttpCheck(), 0.1).ask()
     assert said.endswith("/health did not respond within 0.1 s (timeout_secs)")
     assert isinstance(said, health.Late)
+
+
+def test_only_a_redirect_to_https_makes_the_check_ask_as_the_balancer_does(port):
+    forced = health.HttpProbe(port, HttpCheck("/forced/health"), 5)
+    assert [forced.ask(), forced.ask()] == [None, None]
+    assert "returned HTTP 500" in health.HttpProbe(port, HttpCheck("/forced/error"), 5).ask()
+    assert "returned HTTP 404" in health.HttpProbe(port, HttpCheck("/only-proxied"), 5).ask()

@@ -9,7 +9,7 @@ import time
 from types import SimpleNamespace
 
 import pytest
-from aurora.executor import job, reports, task
+from aurora.executor import job, readiness, reports, task
 from aurora.executor.settings import Register, Settings
 from conftest import until
 from kazoo.exceptions import NoNodeError
@@ -30,8 +30,8 @@ def start(zk, zookeeper, open_path):
         with updates.open("a") as file:
             print(json.dumps(words), file=file)
 
-    def execute(given, settings):
-        task.NOTICE = 0
+    def execute(given, settings, notice):
+        readiness.NOTICE = notice
         try:
             made = task.Task(given, str(open_path), settings, report)
             threading.Thread(
@@ -55,10 +55,11 @@ def start(zk, zookeeper, open_path):
         except NoNodeError:  # the executor has just replaced it
             return list_members()
 
-    def run(route=(), bind=HOST, limits=(), auth="", name="web", **more):
+    def run(route=(), bind=HOST, limits=(), auth="", name="web", others=(), notice=0, **more):
         server.bind((bind, 0))
         port = server.getsockname()[1]
         routes = {f"www-data/prod/{name}": {"shop.test": {"port": "", "protocol": "http", **dict(route)}}}
+        routes[f"www-data/prod/{name}"].update(others)
         routes = {"jobs": routes, "ready_timeout": 600, "finish_timeout": 600, **dict(limits)}
         (open_path / "routes").write_text(json.dumps(routes))
         updates.touch()
@@ -68,7 +69,9 @@ def start(zk, zookeeper, open_path):
         assigned = {"taskId": "t", "slaveHost": HOST, "instanceId": 0, "assignedPorts": {"http": port}, "task": config}
         files = {"delay_file": f"{open_path}/delay", "routes_file": f"{open_path}/routes", "auth_config": auth}
         settings = Settings(register=Register(zookeeper.zk, f"/{open_path.name}", **files))
-        programs.append(fork.Process(target=execute, args=[job.read(json.dumps(assigned).encode(), "h"), settings]))
+        programs.append(
+            fork.Process(target=execute, args=[job.read(json.dumps(assigned).encode(), "h"), settings, notice])
+        )
         programs[0].start()
         return SimpleNamespace(
             path=path,
@@ -169,6 +172,32 @@ def test_task_that_its_route_can_never_reach_is_refused(start, given, said):
     assert f"the route shop.test names this job, but the job {said}" in start(**given).wait_for("REFUSED")
 
 
+def test_route_to_a_missing_port_ends_no_task_that_serves_another_route(start):
+    web = start(others={"shop.test/admin": {"port": "admin", "protocol": "http"}})
+    web.server.listen()
+    assert "shop.test/admin does not reach this task: the job has no port named admin" in web.wait_for("TASK_RUNNING")
+    assert list_marks(web) == [False]
+
+
+def test_closed_port_fails_a_task_and_names_the_setting_for_a_standby(start):
+    assert start(limits={"ready_timeout": 0.1}).wait_for("FAILED").endswith("give the route standby: true.")
+
+
+def test_standby_runs_with_a_closed_port(start):
+    web = start(route={"standby": True})
+    web.wait_for("TASK_RUNNING")
+    assert list_marks(web) == [False]
+
+
+def test_balancers_get_two_seconds_before_the_task_is_running(start, zk, open_path):
+    web = start(notice=readiness.NOTICE)
+    [node] = until("it is announced", web.members)
+    web.server.listen()
+    web.wait_for("TASK_RUNNING")
+    assert list_marks(web) == [False]
+    assert (open_path / "updates").stat().st_mtime - zk.exists(f"{web.path}/{node}").last_modified > 1.9
+
+
 def test_job_without_a_route_waits_for_nothing(start):
     web = start(name="other")
     assert web.wait_for("TASK_RUNNING") == "No health-check defined, task is assumed healthy."
@@ -181,7 +210,7 @@ def test_job_without_a_route_waits_for_nothing(start):
 
 @pytest.mark.parametrize(("name", "state"), [("web", "FAILED"), ("other", "TASK_RUNNING")])
 def test_status_tells_of_a_refused_announcement(start, zk, aurora, open_path, monkeypatch, name, state):
-    monkeypatch.setattr(task, "ANNOUNCE", 3 if name == "web" else 60)
+    monkeypatch.setattr(readiness, "ANNOUNCE", 3 if name == "web" else 60)
     zk.create(f"/{open_path.name}", acl=[aurora.acl("world", "anyone", read=True)])
     web = start(name=name, limits={"ready_timeout": 1})
     web.server.listen()

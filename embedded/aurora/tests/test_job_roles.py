@@ -127,7 +127,7 @@ def test_the_observer_shows_each_login_its_roles(declared, observe, tmp_path):
     ask = f"import urllib.request as r; r.urlopen('{here}/task/t2')"
     done = subprocess.run(["/usr/bin/python3", "-c", ask], user=1, cwd="/", env={}, capture_output=True, check=False)
     assert b"401" in done.stderr
-    assert "HTTP 401" in health.ask_http(port, job.HttpCheck("/download/t2/note"), 50)
+    assert "HTTP 401" in health.HttpProbe(port, job.HttpCheck("/download/t2/note"), 50).ask()
 
     (run / job_roles.PRIVATE).touch()
     for name in ("roles.json", "logins.json"):  # the role is removed

@@ -4,28 +4,29 @@
 import os
 import pwd
 import random
-from types import SimpleNamespace
 
 import pytest
 from aurora.client import log_files
-from aurora.executor import job, logs
+from aurora.common.sandbox_files import open_below
+from aurora.executor import job
+from aurora.executor.log_files import Log, LogFiles
 from aurora.observer import files
 
 
 class Disk:
-    def __init__(self, path, size=50, backups=1000, former=False):
+    def __init__(self, path, size=50, backups=1000, former=False, room=2**50):
         self.path, self.former, self.notes, self.read, self.meanwhile = path, former, [], 0, lambda: None
-        self.logger = job.Logger(mode="rotate", rotate=job.RotatePolicy(size, backups))
+        self.policy = job.RotatePolicy(size, backups) if size else None
+        self.all = LogFiles(path, pwd.getpwuid(os.geteuid()), room)
         self.files, self.log = {}, log_files.Log(self.ask, "stdout", self.notes.append)
 
     def write(self, data, run=0):
-        sandbox = SimpleNamespace(user=pwd.getpwuid(os.geteuid()))
-        self.files.setdefault(run, logs.File(sandbox, self.path / f"{run}/stdout", self.logger)).write(data)
+        self.files.setdefault(run, Log(self.all, self.path / f"{run}/stdout", self.policy)).write(data)
 
     def ask(self, run, name, offset, length=0):
         self.meanwhile()
         try:
-            found = files.chunk(files.open_below(self.path, [str(run), name]), offset, length)
+            found = files.chunk(open_below(self.path, [str(run), name]), offset, length)
         except FileNotFoundError:
             return None
         self.read += found["length"]
@@ -95,3 +96,68 @@ def test_a_character_may_be_written_in_two_parts(tmp_path):
     assert disk.text() == "caf"
     disk.write(b"\xa9\xc3")
     assert (disk.text(), disk.text(ended=True)) == ("é", "\ufffd")
+
+
+ROOM = 2**20
+DROP_NOTE = "the oldest output was dropped, to keep the task within its disk"
+
+
+def number_lines(first, count):
+    return "".join(f"{number:099}\n" for number in range(first, first + count))
+
+
+def measure(path):
+    return sum(file.stat().st_size for file in path.rglob("std*"))
+
+
+@pytest.mark.parametrize("size", [0, 30_000, 400_000, 100 * ROOM], ids="log_size={}".format)
+def test_logs_keep_their_newest_lines_within_the_room_and_a_follower_misses_none(tmp_path, size):
+    chance, disk = random.Random(size), Disk(tmp_path, size, room=ROOM)
+    written, followed, run = "", "", 0
+    while len(written) < 5 * ROOM:
+        run += chance.random() < 0.02
+        lines = number_lines(len(written) // 100, chance.randint(1, 500))
+        disk.write(lines.encode(), run)
+        written += lines
+        followed += disk.text(run)
+        assert measure(tmp_path) <= ROOM
+    assert (followed.replace("|", "") == written, disk.notes) == (True, [])
+    disk.log = log_files.Log(disk.ask, "stdout", disk.notes.append)
+    kept = disk.text(run).replace("|", "")
+    assert (written.endswith(kept), len(kept) > ROOM / 2, disk.notes) == (True, True, [DROP_NOTE])
+
+
+@pytest.mark.parametrize(("size", "blocks", "sizes"), [(0, 60, [600_000]), (450_000, 224, [440_000, 450_000])])
+def test_logs_that_fit_keep_their_files(tmp_path, size, blocks, sizes):
+    disk = Disk(tmp_path, size, backups=1, room=ROOM)
+    for _block in range(blocks):
+        disk.write(number_lines(0, 100).encode())
+    assert [file.stat().st_size for file in sorted(tmp_path.glob("0/*"))] == sizes
+
+
+def test_log_keeps_its_end_when_other_files_take_its_room(tmp_path):
+    disk = Disk(tmp_path, 0, room=10 * ROOM)
+    disk.write(number_lines(0, 20_000).encode())
+    disk.all.set_room(ROOM)
+    disk.write(b"next\n")
+    disk.log.seek_tail(0, 3)
+    assert (disk.text(), disk.notes, measure(tmp_path) < ROOM) == (number_lines(19_998, 2) + "next\n", [], True)
+    disk.log.seek_tail(0, 20_000)
+    assert disk.notes == [DROP_NOTE]
+
+
+def test_trimming_spares_other_files_and_follows_no_link(tmp_path):
+    disk = Disk(tmp_path, 0, room=ROOM)
+    for run in range(3):
+        disk.write(b"old\n", run)
+    (tmp_path / "0").rename(tmp_path / "moved")
+    (tmp_path / "0").symlink_to("moved")
+    (tmp_path / "data").write_text("data")
+    (tmp_path / "1/stdout").unlink()
+    (tmp_path / "1/stdout").symlink_to(tmp_path / "data")
+    (tmp_path / "2/stdout.1").write_text("the task's own")
+    for _block in range(60):
+        disk.write(b"x" * 50_000, 2)
+    assert [(tmp_path / f"{run}/stdout").read_text() for run in (0, 1)] == ["old\n", "data"]
+    assert "the task's own" in [file.read_text() for file in tmp_path.glob("2/*")]
+    assert measure(tmp_path) < ROOM

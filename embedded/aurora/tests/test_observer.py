@@ -13,6 +13,7 @@ from pathlib import Path
 import jinja2
 import pytest
 from aurora.common import web
+from aurora.common.sandbox_files import open_below
 from aurora.executor import job, task
 from aurora.executor.settings import Settings
 from aurora.observer import files, index, observer, records, usage
@@ -241,7 +242,7 @@ def test_log_is_read_in_parts(ask, tmp_path):
 
 def test_letter_that_is_never_whole_is_no_end(tmp_path):
     (tmp_path / "latin").write_bytes(b"caf\xe9")
-    found = files.chunk(files.open_below(tmp_path, ["latin"]), 3, 10)
+    found = files.chunk(open_below(tmp_path, ["latin"]), 3, 10)
     assert (found["offset"], found["length"], found["data"]) == (3, 1, "\ufffd")
 
 
@@ -250,12 +251,12 @@ def test_no_link_is_followed(tmp_path):
     (tmp_path / "link").symlink_to("/etc/passwd")
     (tmp_path / "dir").symlink_to("/etc")
     os.mkfifo(tmp_path / "pipe")
-    assert files.tail(files.open_below(tmp_path, ["plain"])) == (b"ok", 2)
+    assert files.tail(open_below(tmp_path, ["plain"])) == (b"ok", 2)
     for parts in (["link"], ["dir", "passwd"], ["..", "x"], ["."]):
         with pytest.raises(OSError):  # noqa: PT011 - of one kind or another
-            files.open_below(tmp_path, parts)
+            open_below(tmp_path, parts)
     with pytest.raises(OSError, match="not seekable"):
-        files.tail(files.open_below(tmp_path, ["pipe"]))
+        files.tail(open_below(tmp_path, ["pipe"]))
 
 
 # --- usage -----------------------------------------------------------------------------------------------------------

@@ -44,8 +44,8 @@ class Site:
         assert any(("also" if settings else "listening") in line for line in program.stderr)
         self.observers[host] = program
 
-    def create(self, *processes, instances=1, service=True):
-        data = json.dumps({"task": {"finalization_wait": 1, "processes": processes}, "lifecycle": {}})
+    def create(self, *processes, instances=1, service=True, **more):
+        data = json.dumps({"task": {"finalization_wait": 1, "processes": processes, **more}, "lifecycle": {}})
         job = {"job": {**SERVICE["job"], "name": "talk"}, "executorConfig": {"name": "AuroraExecutor", "data": data}}
         self.scheduler.create({**SERVICE, **job, "isService": service}, instances)
 
@@ -110,6 +110,27 @@ def test_instances_and_processes_are_marked_and_a_silent_agent_is_named(site):
     assert (code, out, "has no process wbe; its processes: web, side" in err) == (6, "", True)
     code, out, err = site.logs("--previous")
     assert (code, out, "found no previous task. The scheduler forgets ended tasks" in err) == (6, "", True)
+
+
+def test_following_goes_on_when_old_output_is_dropped(site):
+    command = f"echo begin; {GO.format('go')}; seq -f %0100.0f 100000; echo end; exec sleep 600"
+    site.create({"name": "web", "cmdline": command}, resources={"disk": 10**6})
+    site.observe()
+    task = site.place()
+    client = site.start("--follow")
+    until("the first line", lambda: site.read() == "begin\n")
+    (task.sandbox / "go").touch()
+    until("the last line", lambda: site.read().endswith("100000\nend\n"))
+    client.terminate()
+    client.wait(50)
+    code, out, err = site.logs()
+    numbers = out.split()[:-1]
+    assert numbers == [f"{number:0100}" for number in range(int(numbers[0]), 100001)]
+    assert (code, err) == (
+        0,
+        "Instance 0: process web: the oldest output was dropped, to keep the task within its disk\n",
+    )
+    assert task.agent.states()[-1] == "TASK_RUNNING"
 
 
 def test_following_goes_on_across_rotations_runs_tasks_and_an_absent_observer(site):

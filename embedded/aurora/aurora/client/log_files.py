@@ -5,6 +5,8 @@ import itertools
 from collections.abc import Callable, Iterator
 from typing import Any
 
+from ..common.sandbox_files import DROPPED
+
 Piece = dict[str, Any]
 PIECE, BACKWARDS = 256 * 1024, 64 * 1024  # bytes of one request
 MOST_FILES = 1000  # of one run
@@ -26,6 +28,13 @@ class Log:
         self.run = self.number = self.offset = 0
         self.file: Piece | None = None  # the last answer about the file at the position
         self.skip = 0  # line ends between the position and the first line to show
+        self.told_of_drop = False
+
+    def tell_of_drop(self, run: int) -> None:
+        """Say once that the beginning of the output is missing, if the executor has dropped it."""
+        if not self.told_of_drop and self.ask(run, self.stream + DROPPED, offset=-1):
+            self.told_of_drop = True
+            self.note("the oldest output was dropped, to keep the task within its disk")
 
     def fetch(self, run: int, number: int, offset: int = 0, length: int = 0) -> Piece | None:
         name = f"{self.stream}.{number}" if number else self.stream
@@ -63,6 +72,7 @@ class Log:
                     if seen >= lines:
                         self.skip = seen - lines + 1
                         return
+            self.tell_of_drop(run)
 
     def find_file(self) -> None:
         """Find the file of the position after a rotation, or else the oldest file of the run."""
@@ -71,6 +81,7 @@ class Log:
             if self.file and number >= self.number and is_same_file(self.file, file):
                 self.number = number
                 return
+        self.tell_of_drop(self.run)
         if self.file:
             self.note("the log was rotated or truncated, and lines may be missing here")
         self.number, self.file = files[-1] if files else (0, None)

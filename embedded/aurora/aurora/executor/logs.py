@@ -1,36 +1,36 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Where a process's output goes: files of its own, the executor's output, both or neither; and files that are not to grow."""
+"""Where the output of processes goes: to log files, to the executor's output, to both or nowhere."""
 
 from __future__ import annotations
 
 import contextlib
-import ctypes
+import fcntl
 import functools
+import math
 import os
 import select
 import subprocess
 import sys
+import termios
 import threading
-import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from pathlib import Path
-from typing import BinaryIO
 
-from .job import JobError, Logger
-from .processes import Children
+from .job import JobError, Logger, Resources
+from .log_files import LOGS, Log, LogFiles, create_file, write_all
 from .reports import say
 from .sandbox import Sandbox
+from .settings import LOGGER_MODES
 
 BLOCK = 65536
-# What limits a task spares the executor when memory is short, but not what it starts.
-PROFILE = 'export BASH_ENV="$HOME/.thermos_profile"; { echo 0 >/proc/self/oom_score_adj; } 2>/dev/null; '
-PLAIN = PROFILE + 'exec "$0" -c "$2"'
-DRAIN = 0.5  # seconds that the end of a process waits for its last output to be written
+# Node.js drops at its exit what a pipe has not taken. A full pipe counts as the task's memory.
+PIPE_SIZES = [megabytes * 2**20 for megabytes in (16, 8, 4, 2, 1)]
+PIPE_SHARE = 1 / 32  # of the task's memory
 
 
 def check(logger: Logger) -> None:
     """Refuse what is no way to log."""
-    if logger.destination not in ("file", "console", "both", "none") or logger.mode not in ("standard", "rotate"):
+    if logger.destination not in ("file", "console", "both", "none") or logger.mode not in LOGGER_MODES:
         raise JobError(
             f"Task initialization failed: invalid Logger(destination={logger.destination!r}, mode={logger.mode!r})."
         )
@@ -38,108 +38,95 @@ def check(logger: Logger) -> None:
         raise JobError("Task initialization failed: RotatePolicy requires log_size > 0 and backups >= 0.")
 
 
-def start(
-    children: Children,
-    sandbox: Sandbox,
-    name: str,
-    run: int,
-    command: str,
-    logger: Logger,
-    ended: Callable[[int], None],
-) -> int:
-    """Start one run of a process with its output where it belongs. Returns its pid."""
-    directory, to = f".logs/{name}/{run}", logger.destination
-    how = {"cwd": sandbox.path, "env": sandbox.environment(), **sandbox.identity()}
-    words = sandbox.command(["/bin/sh", "-c", PLAIN, "/bin/bash", directory, command])
-    if to in ("console", "none"):
-        output = subprocess.DEVNULL if to == "none" else None
-        return children.start(words, ended, stdout=output, stderr=output, **how).pid
-    # Pipes also for plain files: a program that opens /dev/stderr would truncate a file.
-    copiers: list[Copier] = []
+class Output:
+    """The output of all processes of a task."""
 
-    def end(code: int) -> None:
-        deadline = time.monotonic() + DRAIN
-        while any(copier.is_behind() for copier in copiers) and time.monotonic() < deadline:
-            time.sleep(0.005)
-        ended(code)
+    def __init__(self, sandbox: Sandbox, resources: Resources) -> None:
+        self.sandbox = sandbox
+        self.files = LogFiles(sandbox.path, sandbox.user, resources.disk or math.inf)
+        self.pipe_sizes = [size for size in PIPE_SIZES if size <= resources.ram * PIPE_SHARE] or PIPE_SIZES[-1:]
+        self.copiers: list[Copier] = []
+        self.plain: list[Path] = []  # the files that processes write themselves
 
-    with contextlib.ExitStack() as ours:
-        pipes = {}
-        for stream, target in (("stdout", sys.stdout), ("stderr", sys.stderr)):
-            source, pipes[stream] = os.pipe()
-            ours.callback(os.close, pipes[stream])
-            file = File(sandbox, sandbox.path / directory / stream, logger)
-            copiers.append(Copier(os.fdopen(source, "rb"), file, target.fileno() if to == "both" else None))
-            os.fchown(pipes[stream], sandbox.user.pw_uid, -1)  # only its owner can open a pipe as /dev/stdout
-        return children.start(words, end, **pipes, **how).pid
+    @contextlib.contextmanager
+    def open_streams(self, name: str, run: int, logger: Logger) -> Iterator[dict[str, int]]:
+        """Yield stdout and stderr for one run of a process, as Popen takes them."""
+        streams = {}
+        with contextlib.ExitStack() as ours:
+            for stream, console in (("stdout", 1), ("stderr", 2)):
+                if logger.destination in ("console", "none"):
+                    streams[stream] = subprocess.DEVNULL if logger.destination == "none" else console
+                    continue
+                path = self.sandbox.path / LOGS / name / str(run) / stream
+                if logger.destination == "file" and logger.mode == "plain":
+                    streams[stream] = self.open_plain(path)
+                else:
+                    log = Log(self.files, path, logger.rotate if logger.mode == "rotate" else None)
+                    streams[stream] = self.open_pipe(log, console if logger.destination == "both" else None)
+                ours.callback(os.close, streams[stream])
+            yield streams
 
+    def open_plain(self, path: Path) -> int:
+        with self.files.act_as_user():
+            handle = create_file(path)
+        os.set_blocking(handle, True)
+        self.plain.append(path)
+        return handle
 
-class File:
-    """A log that becomes FILE.1, FILE.2 and so on when it has reached its size."""
+    def open_pipe(self, log: Log, console: int | None) -> int:
+        source, target = os.pipe()
+        for size in self.pipe_sizes:
+            with contextlib.suppress(OSError):  # more than fs.pipe-max-size needs a capability
+                fcntl.fcntl(source, fcntl.F_SETPIPE_SZ, size)
+                break
+        os.fchown(target, self.sandbox.user.pw_uid, -1)  # only its owner can open a pipe as /dev/stdout
+        self.copiers.append(Copier(source, log, console))
+        return target
 
-    def __init__(self, sandbox: Sandbox, path: Path, logger: Logger) -> None:
-        self.user, self.path, self.rotate = sandbox.user, path, logger.rotate if logger.mode == "rotate" else None
-        self.handle = -1
+    def flush(self) -> None:
+        """Return when all that the processes have written until now is in the files."""
+        for copier in self.copiers:
+            copier.copy_pending()
 
-    def open(self) -> None:
-        """Open it as the task's user, whose rights this thread takes on for all that it does with files."""
-        if os.geteuid() != self.user.pw_uid:
-            libc = ctypes.CDLL(None)
-            libc.setfsgid(self.user.pw_gid)
-            libc.setfsuid(self.user.pw_uid)
-        self.path.parent.mkdir(parents=True, exist_ok=True)
-        self.handle = os.open(self.path, os.O_WRONLY | os.O_APPEND | os.O_CREAT | os.O_NOFOLLOW | os.O_NONBLOCK, 0o644)
-
-    def write(self, data: bytes) -> None:
-        if self.handle < 0:
-            self.open()
-        write(self.handle, data)
-        if self.rotate and os.fstat(self.handle).st_size >= self.rotate.log_size:
-            self.close()
-            names = [self.path, *(Path(f"{self.path}.{number}") for number in range(1, self.rotate.backups + 1))]
-            if self.rotate.backups == 0:
-                self.path.unlink()
-            for older, newer in zip(names[:0:-1], names[-2::-1], strict=True):
-                with contextlib.suppress(FileNotFoundError):
-                    newer.replace(older)
-            self.open()
-
-    def close(self) -> None:
-        if self.handle >= 0:
-            os.close(self.handle)
-        self.handle = -1
-
-
-def write(handle: int, data: bytes) -> None:
-    """All of it, where one call may write a part."""
-    while data:
-        data = data[os.write(handle, data) :]
+    def measure_plain(self) -> int:
+        total = 0
+        for path in self.plain:
+            with contextlib.suppress(OSError):
+                total += path.lstat().st_blocks * 512
+        return total
 
 
 class Copier:
-    """Empties a pipe until the last one who could write has ended. What cannot be written is lost, because the process must not wait for it."""
+    """Empties a pipe until its last writer has ended. What cannot be written is lost, because the process must not wait."""
 
-    def __init__(self, pipe: BinaryIO, file: File, console: int | None) -> None:
-        self.pipe, self.file, self.handle = pipe, file, pipe.fileno()
-        self.ways: list[Callable[[bytes], None]] = [file.write]
+    def __init__(self, pipe: int, log: Log, console: int | None) -> None:
+        self.pipe, self.log, self.lock = pipe, log, threading.Lock()
+        self.ways: list[Callable[[bytes], None]] = [log.write]
         if console is not None:
-            self.ways.append(functools.partial(write, console))
-        self.busy, self.lost, self.created = True, False, threading.Event()
-        threading.Thread(target=self.copy, daemon=True).start()
-        self.created.wait()
-
-    def copy(self) -> None:
+            self.ways.append(functools.partial(write_all, console))
+        self.lost = self.closed = False
+        os.set_blocking(pipe, False)
         self.write(b"")  # the file is there before the process starts
-        self.created.set()
-        with self.pipe:
-            while True:
-                self.busy = False
-                has_data(self.handle, None)
-                self.busy = True
-                if not (data := os.read(self.handle, BLOCK)):
-                    break
+        threading.Thread(target=self.copy_all, daemon=True).start()
+
+    def copy_all(self) -> None:
+        poll = select.poll()
+        poll.register(self.pipe, select.POLLIN)
+        while poll.poll()[0][1] & select.POLLIN:
+            self.copy_pending()
+        with self.lock:
+            self.closed = True
+            os.close(self.pipe)
+            self.log.close()
+
+    def copy_pending(self) -> None:
+        with self.lock, contextlib.suppress(BlockingIOError):
+            if self.closed:
+                return
+            pending = int.from_bytes(fcntl.ioctl(self.pipe, termios.FIONREAD, bytes(4)), sys.byteorder)
+            while pending > 0 and (data := os.read(self.pipe, BLOCK)):
+                pending -= len(data)
                 self.write(data)
-            self.file.close()
 
     def write(self, data: bytes) -> None:
         """Try each time, because a full disk may get space again."""
@@ -148,18 +135,5 @@ class Copier:
                 way(data)
             except OSError as error:
                 if not self.lost:
-                    say(
-                        f"cannot write process output for {self.file.path} ({error}); discarding what cannot be written"
-                    )
+                    say(f"cannot write process output for {self.log.path} ({error}); discarding what cannot be written")
                 self.lost = True
-
-    def is_behind(self) -> bool:
-        """Return whether output is still on its way to the file."""
-        return not self.pipe.closed and (has_data(self.handle, 0) or self.busy)
-
-
-def has_data(handle: int, milliseconds: int | None) -> bool:
-    """Wait until a pipe has data or has ended, and return whether it has."""
-    poll = select.poll()
-    poll.register(handle, select.POLLIN)
-    return bool(poll.poll(milliseconds))

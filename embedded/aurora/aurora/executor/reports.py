@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import fcntl
 import json
 import os
@@ -19,7 +20,8 @@ WAITING, RUNNING, SUCCESS, FAILED, KILLED = "WAITING", "RUNNING", "SUCCESS", "FA
 
 
 def say(*words: object) -> None:
-    print(time.strftime("%F %T"), *words, file=sys.stderr, flush=True)
+    with contextlib.suppress(OSError):  # a full disk must not end the thread that tells of it
+        print(time.strftime("%F %T"), *words, file=sys.stderr, flush=True)
 
 
 def plain(value: Any) -> Any:

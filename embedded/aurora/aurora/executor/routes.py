@@ -15,6 +15,7 @@ from .job import Assignment, JobError
 from .reports import say
 
 CONNECT = 2  # seconds for one attempt
+POLL = 0.25  # seconds between two looks at the ports
 ESTABLISHED = "01"  # in /proc/net/tcp
 
 
@@ -25,6 +26,7 @@ class Routes(NamedTuple):
     with_requests: list[str]  # the ports of routes for HTTP and gRPC; a TCP connection may be idle for ever
     ready_timeout: float
     finish_timeout: float
+    standby: list[str]  # the ports that may stay closed
 
 
 def read_routes(path: str, given: Assignment) -> Routes | None:
@@ -35,7 +37,8 @@ def read_routes(path: str, given: Assignment) -> Routes | None:
             return None
         ports = {name: route["port"] for name, route in named.items()}
         with_requests = [route["port"] for route in named.values() if route["protocol"] != "tcp"]
-        return Routes(ports, with_requests, float(said["ready_timeout"]), float(said["finish_timeout"]))
+        standby = [route["port"] for route in named.values() if route.get("standby")]
+        return Routes(ports, with_requests, float(said["ready_timeout"]), float(said["finish_timeout"]), standby)
     except FileNotFoundError:
         return None
     except (OSError, ValueError, LookupError, TypeError, AttributeError) as error:
@@ -49,8 +52,9 @@ def find_port(given: Assignment, name: str) -> int | None:
     return given.ports.get(name or announcer.primary_port) if announcer else None
 
 
-def check_routes(routes: Routes, given: Assignment) -> None:
-    """Refuse a task that can never get the requests of a route, because an update would replace instances that do."""
+def find_unusable(routes: Routes, given: Assignment) -> dict[str, str]:
+    """Return the routes that can never reach a task, each with its fault and the remedy."""
+    faults = {}
     for route, name in routes.ports.items():
         if not given.job.announce:
             fault = "the job has no announce. Add announce=Announcer() to the job"
@@ -59,9 +63,16 @@ def check_routes(routes: Routes, given: Assignment) -> None:
             fault = f"the job has no port named {name}. Use {{{{thermos.ports[{name}]}}}} in the job"
         else:
             continue
-        raise JobError(
-            f"Task initialization failed: the route {route} names this job, but {fault}, or change cluster_balancer_routes."
-        )
+        faults[route] = f"{fault}, or change cluster_balancer_routes"
+    return faults
+
+
+def check_routes(routes: Routes, given: Assignment) -> None:
+    """Refuse a task that none of its routes can reach, because an update would replace instances that serve."""
+    faults = find_unusable(routes, given)
+    if len(faults) == len(routes.ports):
+        route, fault = next(iter(faults.items()))
+        raise JobError(f"Task initialization failed: the route {route} names this job, but {fault}.")
 
 
 def try_port(host: str, port: int) -> str:
@@ -77,11 +88,14 @@ def try_port(host: str, port: int) -> str:
 
 def find_silent_port(routes: Routes, given: Assignment, host: str) -> str:
     """Return a sentence about the first port of a route that does not answer at the announced address, or ""."""
+    may_be_closed = {find_port(given, name) for name in routes.standby}
     for route, name in routes.ports.items():
-        port = find_port(given, name) or 0
-        if reason := try_port(host, port):
-            hint = "" if try_port("127.0.0.1", port) else " The program listens only on 127.0.0.1: use 0.0.0.0."
-            return f"{host}:{port} does not answer for the route {route} ({reason}).{hint}"
+        port = find_port(given, name)
+        if port and port not in may_be_closed and (reason := try_port(host, port)):
+            hint = "The program listens only on 127.0.0.1: use 0.0.0.0."
+            if try_port("127.0.0.1", port):
+                hint = "If a standby keeps this port closed, give the route standby: true."
+            return f"{host}:{port} does not answer for the route {route} ({reason}). {hint}"
     return ""
 
 

@@ -3,7 +3,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import os
 import pwd
 from pathlib import Path
@@ -65,29 +64,3 @@ class Sandbox:
 
     def close(self) -> None:
         """Nothing of the task runs any more."""
-
-    def logged(self) -> int:
-        """Return the bytes that its logs take on the disk."""
-        total = 0
-        for file in self.path.glob(".logs/*/*/std*"):
-            with contextlib.suppress(OSError):
-                total += file.lstat().st_blocks * 512
-        return total
-
-    def used(self) -> int:
-        """Return the bytes that its files take on the disk. As in Apache Aurora, directories do not count."""
-        total, seen, left = 0, set(), [*map(str, self.places)]
-        while left:
-            with contextlib.suppress(OSError), os.scandir(left.pop()) as entries:  # it may be gone meanwhile
-                for entry in entries:
-                    with contextlib.suppress(OSError):
-                        if entry.is_dir(follow_symlinks=False):
-                            left.append(entry.path)
-                            continue
-                        info = entry.stat(follow_symlinks=False)
-                        if info.st_nlink > 1:
-                            if info.st_ino in seen:
-                                continue
-                            seen.add(info.st_ino)
-                        total += info.st_blocks * 512
-        return total

@@ -13,6 +13,7 @@ from .job import Logger, RotatePolicy
 # Upstream's way into images needs them.
 WITHOUT_EFFECT = "mesos-containerizer-path no-create-user"
 GB = 2**30
+LOGGER_MODES = ("standard", "rotate", "plain")
 
 
 class Register(NamedTuple):
@@ -41,7 +42,7 @@ class Images(NamedTuple):
 
 
 class Settings(NamedTuple):
-    stop_timeout: float = 120  # seconds that a task has to end, after it has served its last requests
+    stop_timeout: float | None = None  # the most seconds that a task has to end, after its last requests
     logger: Logger = Logger()
     preserve_env: bool = False
     nosetuid: bool = False
@@ -61,7 +62,9 @@ class Settings(NamedTuple):
 def parse(words: list[str] | None = None) -> Settings:
     parser = argparse.ArgumentParser(prog="thermos_executor", allow_abbrev=False)
     options.accept(parser, WITHOUT_EFFECT)
-    parser.add_argument("--stop_timeout_in_secs", type=int, default=120)
+    parser.add_argument(
+        "--stop_timeout_in_secs", type=int, help="longest time for a task to stop (default: what its job asks for)"
+    )
     parser.add_argument("--preserve_env", action="store_true", help="pass the executor's environment to processes")
     parser.add_argument("--nosetuid", action="store_true", help="run processes as the executor's user")
     parser.add_argument(
@@ -86,7 +89,7 @@ def parse(words: list[str] | None = None) -> Settings:
     )
     logs = parser.add_argument_group("processes without their own logger")
     logs.add_argument("--runner-logger-destination", default="file", choices=["file", "console", "both", "none"])
-    logs.add_argument("--runner-logger-mode", default="standard", choices=["standard", "rotate"])
+    logs.add_argument("--runner-logger-mode", default="standard", choices=LOGGER_MODES)
     logs.add_argument("--runner-rotate-log-size-mb", type=int, default=100)
     logs.add_argument("--runner-rotate-log-backups", type=int, default=5)
     register = parser.add_argument_group("jobs with announce=Announcer(…)")

@@ -1,31 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Files that belong to users, read by root: every path is opened one component at a time, and no symbolic link followed."""
+"""Files that belong to users, read through descriptors that `open_below` has opened."""
 
 from __future__ import annotations
 
 import codecs
 import os
 import stat
-from collections.abc import Iterable
-from pathlib import Path
 from typing import Any
 
 LIMIT = 256 * 1024  # bytes that one answer has
 HEAD = 128  # bytes at the start of a file that tell it from another file with the same inode
-
-
-def open_below(base: str | Path, parts: Iterable[str]) -> int:
-    """Return the descriptor of a directory or a file."""
-    handle = os.open(base, os.O_RDONLY | os.O_DIRECTORY)
-    for part in parts:
-        try:
-            if part in ("", ".", "..") or "/" in part or "\0" in part:
-                raise FileNotFoundError(part)
-            inner = os.open(part, os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK, dir_fd=handle)
-        finally:
-            os.close(handle)
-        handle = inner
-    return handle
 
 
 def listing(handle: int) -> list[tuple[str, str, int, float]]:

@@ -12,8 +12,8 @@ import time
 from pathlib import Path
 from typing import Any
 
+from ..common.sandbox_files import open_below
 from ..protocol import wire
-from .files import open_below
 from .frameworks import PREFIX, forget_others, list_directories
 
 log = logging.getLogger("records")

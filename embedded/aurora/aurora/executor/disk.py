@@ -1,0 +1,76 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Keeps a task within its `disk`. The task's own files may end it, and its logs get the room that these files leave."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import time
+from collections import Counter
+from collections.abc import Iterator
+from pathlib import Path
+
+from .log_files import LOGS
+from .runner import Runner
+
+DISK_INTERVAL = 60  # seconds between two measurements of a sandbox
+LOG_INTERVAL = 1  # and of its logs alone, which can fill a disk in less time
+GROWTH = 1 / 8  # of their room: logs that have grown by this much need a new measurement of that room
+NAMED = 3  # of the largest entries in a status
+
+
+def watch_disk(runner: Runner) -> None:
+    limit, logs = runner.given.job.task.resources.disk, runner.output.files
+    pause = DISK_INTERVAL / 64
+    while not runner.over.is_set():
+        plain_before, logs_before = runner.output.measure_plain(), logs.total
+        sizes = measure_files(runner)
+        used = sizes.total()
+        if used <= limit:  # a task that fails keeps its logs, which may tell why
+            logs.set_room(limit - used)
+        with contextlib.suppress(OSError):  # the agent's disk may be full for a while
+            runner.checkpoint.write(disk=used + logs.total)
+        if used > limit:
+            largest = ", ".join(f"{name!r} ({size} bytes)" for name, size in (+sizes).most_common(NAMED))
+            runner.fail_task(f"Disk limit exceeded.  Reserved {limit} bytes vs used {used} bytes. Largest: {largest}.")
+            return
+        pause = min(pause * 2, DISK_INTERVAL)  # most of what a task brings along comes in its first minute
+        deadline = time.monotonic() + pause
+        while time.monotonic() < deadline and not runner.over.wait(LOG_INTERVAL):
+            if used + runner.output.measure_plain() - plain_before > limit:
+                break
+            if logs.total - logs_before > logs.room * GROWTH:
+                break
+
+
+def measure_files(runner: Runner) -> Counter[str]:
+    """Return the bytes below each top entry of the sandbox, without the logs that the executor can drop.
+
+    Deeper names stay out, because everybody can read a status. As in Apache Aurora, directories do not count.
+    """
+    sizes, seen, logs = Counter[str](), set(), runner.output.files
+    for place in runner.sandbox.places:
+        prefix = "" if place == runner.sandbox.path else "/"  # the other place has the changes to an image
+        for top, path in list_files(place):
+            # With the lock, a log cannot be dropped between the two questions.
+            with contextlib.suppress(OSError), logs.lock if top == LOGS else contextlib.nullcontext():
+                info = os.lstat(path)
+                if info.st_ino in seen or (top == LOGS and info.st_ino in logs.parts):
+                    continue
+                if info.st_nlink > 1:
+                    seen.add(info.st_ino)
+                sizes[prefix + top] += info.st_blocks * 512
+    return sizes
+
+
+def list_files(place: Path) -> Iterator[tuple[str, str]]:
+    """Yield the name of the top entry and the path of each file, without following links."""
+    left = [("", str(place))]
+    while left:
+        top, directory = left.pop()
+        with contextlib.suppress(OSError), os.scandir(directory) as entries:  # it may be gone meanwhile
+            for entry in entries:
+                if entry.is_dir(follow_symlinks=False):
+                    left.append((top or entry.name, entry.path))
+                else:
+                    yield top or entry.name, entry.path

@@ -1,0 +1,106 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Starts the processes of a task as a plan says, and waits for their events."""
+
+from __future__ import annotations
+
+import math
+import queue
+import threading
+import time
+from collections.abc import Callable
+
+from . import logs
+from .events import Ended, Event, Healthy, Stop
+from .job import Assignment, Process
+from .plan import FAILED, Plan
+from .processes import Children, sweep
+from .reports import Checkpoint
+from .sandbox import Sandbox
+from .settings import Settings
+
+# What limits a task spares the executor when memory is short, but not what it starts.
+PROFILE = 'export BASH_ENV="$HOME/.thermos_profile"; { echo 0 >/proc/self/oom_score_adj; } 2>/dev/null; '
+SHELL = ["/bin/sh", "-c", PROFILE + 'exec "$0" -c "$1"', "/bin/bash"]
+
+
+class Runner:
+    """One thread uses the runner. Other threads only add to `events`, and read `over`."""
+
+    def __init__(
+        self, given: Assignment, sandbox: Sandbox, settings: Settings, report: Callable[[str, str], None]
+    ) -> None:
+        self.given, self.sandbox, self.settings, self.report = given, sandbox, settings, report
+        for process in given.job.task.processes:
+            logs.check(process.logger or settings.logger)
+        self.output = logs.Output(sandbox, given.job.task.resources)
+        self.children, self.checkpoint = Children(), Checkpoint(given, sandbox)
+        self.events: queue.SimpleQueue[Event] = queue.SimpleQueue()
+        self.running: dict[str, int] = {}  # their pids
+        self.groups: dict[str, int] = {}  # of the last run of each process; 0 of one that did not start
+        self.over = threading.Event()  # set when the task begins to stop
+
+    def fail_task(self, message: str) -> None:
+        self.events.put(Stop(FAILED, message))
+
+    def follow_plan(self, plan: Plan, deadline: float = math.inf) -> str | Stop:
+        """Run processes until the plan has an outcome or the time is up. Without a deadline, a Stop ends the plan too."""
+        while not (outcome := plan.outcome()):
+            self.start_due(plan)
+            now = time.monotonic()
+            event = self.take_event(min(plan.pause(now), deadline - now))
+            if isinstance(event, Ended) and event.process in plan.running:
+                plan.end(event.process, event.code, time.monotonic())
+                # What is left of it may hold the port of its next run. In the ways of former releases it lives on.
+                if not (self.given.former or plan.outcome()) and (group := self.groups[event.process]):
+                    sweep(group)
+            elif isinstance(event, Stop) and deadline == math.inf:
+                return event
+            if time.monotonic() >= deadline:
+                return FAILED
+        return outcome
+
+    def start_due(self, plan: Plan) -> None:
+        if plan.outcome():
+            return
+        for name in plan.due(time.monotonic()):
+            plan.start(name)
+            try:
+                pid = self.start_process(plan.processes[name], plan.runs[name])
+            except (OSError, ValueError, RuntimeError) as error:  # the last without a thread for its output
+                pid = 0
+                self.fail_task(f"Task initialization failed: cannot start process {name}: {error}")
+                self.events.put(Ended(name, 127))
+            self.running[name] = self.groups[name] = pid
+            self.checkpoint.begin(name, pid)
+
+    def start_process(self, process: Process, run: int) -> int:
+        """Start one run of a process, and return its pid."""
+
+        def note_end(code: int) -> None:
+            self.output.flush()
+            self.events.put(Ended(process.name, code))
+
+        sandbox = self.sandbox
+        with self.output.open_streams(process.name, run, process.logger or self.settings.logger) as streams:
+            options = {"cwd": sandbox.path, "env": sandbox.environment(), **sandbox.identity(), **streams}
+            return self.children.start(sandbox.command([*SHELL, process.cmdline]), note_end, **options).pid
+
+    def take_event(self, timeout: float) -> Event | None:
+        """Return the next event, or None after so many seconds. The event is already noted and reported."""
+        try:
+            event = self.events.get(timeout=None if timeout == math.inf else max(timeout, 0))
+        except queue.Empty:
+            return None
+        if isinstance(event, Ended):
+            del self.running[event.process]
+            self.checkpoint.end(event.process, event.code)
+        elif isinstance(event, Healthy) and not self.over.is_set():
+            self.report("TASK_RUNNING", event.message)
+        return event
+
+    def await_processes(self, seconds: float) -> bool:
+        """Return whether all processes end within this time."""
+        deadline = time.monotonic() + seconds
+        while self.running and time.monotonic() < deadline:
+            self.take_event(deadline - time.monotonic())
+        return not self.running
