@@ -2,3 +2,12 @@
 bugfixes:
   - executor - one silent ZooKeeper server no longer fails tasks that start.
   - executor - a running task announces itself again within seconds when ZooKeeper is restored to older data.
+  - executor - output no longer ends a task. The executor drops the oldest logs before they exceed ``disk``, and ``aurora task logs`` says so.
+  - executor - a route to a port that the job lacks no longer ends a task that serves another route.
+  - executor - a job gets its whole ``finalization_wait`` again, and the last output of a Node.js program arrives.
+  - executor - a health check that fails after a redirect to HTTPS is repeated with the balancer's ``X-Forwarded-Proto``.
+  - aurora_scheduler - ``thermos_executor_flags`` is merged with the default flags by name.
+minor_changes:
+  - executor - a task's status names the processes that had to be killed, and the files that exceeded its ``disk``.
+  - executor - with ``Logger(mode="plain")``, a process writes to plain files.
+  - cluster_balancer - the key ``standby`` of a route lets instances keep their port closed.

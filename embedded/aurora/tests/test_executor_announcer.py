@@ -47,7 +47,13 @@ def announce(aurora, zookeeper):
         given, late = job.read(json.dumps(assigned).encode(), "h"), queue.SimpleQueue()
         found = announcer.Announcement(given, register or Register(zookeeper.zk), late.put)
         made.append(found)
-        return SimpleNamespace(leave=found.leave, client=found.client, late=late, set_failing=found.set_failing)
+        return SimpleNamespace(
+            leave=found.leave,
+            client=found.client,
+            late=late,
+            set_failing=found.set_failing,
+            explain_absence=found.explain_absence,
+        )
 
     yield run
     for found in made:
@@ -82,6 +88,20 @@ def test_lost_session_is_replaced(zk, announce, aurora):
     thief.start()
     thief.stop()  # which ends the session for both
     until("it is announced again", lambda: [name for name in zk.get_children("/aurora/www/prod/web") if name != before])
+
+
+def test_returning_task_leaves_the_top_node_to_the_schedulers(zk, announce, zookeeper, tmp_path, monkeypatch):
+    monkeypatch.setattr("aurora.executor.announcer.SHARED_NODE", "/emptied")
+    monkeypatch.setattr("aurora.executor.announcer.AGAIN", 0.2)
+    (login := tmp_path / "aurora-executor-zookeeper.json").write_text("{}")
+    service, path = announce(Register(zookeeper.zk, "/emptied", auth_config=str(login))), "/emptied/www/prod/web"
+    until("it is announced", lambda: zk.exists(path) and zk.get_children(path))
+    zk.delete("/emptied", recursive=True)
+    service.client._connection._socket.shutdown(socket.SHUT_RDWR)
+    until("it has tried again", lambda: "NoNodeError" in service.explain_absence())
+    assert not zk.exists("/emptied")
+    zk.create("/emptied")
+    until("it is announced again", lambda: zk.exists(path) and zk.get_children(path))
 
 
 def test_client_that_has_given_up_is_started_again(zk, announce, zookeeper, monkeypatch):

@@ -31,13 +31,13 @@ OPTIONAL = {
     "port": (re.compile(r"(?!\d+$)[\w.-]+", re.ASCII), "the name of one of the job's ports, such as http"),
     "health": (re.compile(r"/[\w.~/?&=%:,+-]*", re.ASCII), "a path without spaces or quotes, such as /health"),
 }
-SWITCHES = {"sticky": False, "keepalive": False, "retry": True}  # with their defaults
+SWITCHES = {"sticky": False, "keepalive": False, "retry": True, "standby": False}  # with their defaults
 KEYS = ("job", *OPTIONAL, "timeout", *SWITCHES, "protocol", "listen", "networks")
 # Protocol -> the keys that would have no effect with it.
 PROTOCOLS = {
     "http": ("listen", "networks"),
     "grpc": ("listen", "networks", "health", "sticky", "keepalive"),
-    "tcp": ("health", *SWITCHES),
+    "tcp": ("health", "sticky", "keepalive", "retry"),
 }
 GRPC = "proto h2 pool-max-conn 0"  # options of a server in HAProxy; http-server-close does not close idle connections of HTTP/2
 # Python's IDNA 2003 replaces or drops these characters. Today's clients keep them.
@@ -171,11 +171,11 @@ def describe_backends(routes: list[Route]) -> dict[str, dict[str, Any]]:
     }
 
 
-def list_routed_jobs(hostvars: Any, groups: Groups) -> dict[str, dict[str, dict[str, str]]]:
-    """The filter _routed_jobs: return what executors know of the routes, which is job -> route -> its port and protocol."""
-    jobs: dict[str, dict[str, dict[str, str]]] = {}
+def list_routed_jobs(hostvars: Any, groups: Groups) -> dict[str, dict[str, Route]]:
+    """The filter _routed_jobs: return what executors know of the routes, which is job -> route -> its port, protocol and standby."""
+    jobs: dict[str, dict[str, Route]] = {}
     for route in cluster_routes(hostvars, groups):
-        jobs.setdefault(route["job"], {})[route["name"]] = {"port": route["port"], "protocol": route["protocol"]}
+        jobs.setdefault(route["job"], {})[route["name"]] = {key: route[key] for key in ("port", "protocol", "standby")}
     return jobs
 
 

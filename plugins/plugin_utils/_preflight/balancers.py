@@ -90,8 +90,8 @@ def _check_announcing(variables: Mapping[str, Any]) -> Iterator[str]:
     except ValueError as error:
         yield f"{where} cannot be split into flags ({error}): correct its quotes"
         return
-    if flags is not None and not flags.get("announcer-ensemble"):
-        yield f"{where} replaces the default flags, so the load balancer would find no instance: add --announcer-ensemble=HOST:PORT"
+    if flags is not None and (not flags or flags.get("announcer-ensemble") == ""):
+        yield f"{where} turns announcing off, so the load balancer would find no instance: add --announcer-ensemble=HOST:PORT"
 
 
 def check_balancers(

@@ -59,7 +59,7 @@ argument_specs:
         description: >-
           Host name, host name with a path, or V(*) -> the job as C(ROLE/ENVIRONMENT/NAME). Instead of the job, a dictionary can have C(job), C(port)
           (the name of a port, by default the primary port), C(health) (a path for health checks), C(timeout) (seconds), C(sticky), C(keepalive),
-          C(retry) and C(protocol). A route with the protocol V(tcp) has a plain name, C(listen) and C(networks).
+          C(retry), C(standby) and C(protocol). A route with the protocol V(tcp) has a plain name, C(listen) and C(networks).
           See docs/services.md.
         type: dict
         default: {}

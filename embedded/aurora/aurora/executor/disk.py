@@ -14,7 +14,7 @@ from .log_files import LOGS
 from .runner import Runner
 
 DISK_INTERVAL = 60  # seconds between two measurements of a sandbox
-LOG_INTERVAL = 1  # and of its logs alone, which can fill a disk in less time
+LOG_INTERVAL = 1  # and of only its logs, which can fill a disk in less time
 GROWTH = 1 / 8  # of their room: logs that have grown by this much need a new measurement of that room
 NAMED = 3  # of the largest entries in a status
 

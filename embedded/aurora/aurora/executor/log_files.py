@@ -51,7 +51,7 @@ class LogFiles:
 
     @contextlib.contextmanager
     def act_as_user(self) -> Iterator[None]:
-        """Take the lock, and give this thread the task's user for all that it does with files."""
+        """Take the lock, and let this thread access files as the task's user."""
         with self.lock:
             group, user = LIBC.setfsgid(self.user.pw_gid), LIBC.setfsuid(self.user.pw_uid)
             try:
@@ -204,7 +204,7 @@ class Log:
         self.open_file()
 
     def drop_file(self, inode: int, keep: int) -> os.stat_result | None:
-        """Remove a file but for its last `keep` bytes. Return the file that takes its place, if there is one."""
+        """Remove a file except its last `keep` bytes. Return the file that takes its place, if there is one."""
         if self.handle >= 0 and os.fstat(self.handle).st_ino == inode:
             self.close_file()
         with self.open_directory() as directory:

@@ -84,7 +84,7 @@ class Output:
         return target
 
     def flush(self) -> None:
-        """Return when all that the processes have written until now is in the files."""
+        """Return when the output written so far is in the files."""
         for copier in self.copiers:
             copier.copy_pending()
 

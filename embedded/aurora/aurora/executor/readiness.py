@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Decides whether a task is ready for requests, and tells the balancers and the scheduler."""
+"""Decides whether a task is ready for requests, and reports it to the balancers and the scheduler."""
 
 from __future__ import annotations
 

@@ -20,7 +20,7 @@ WAITING, RUNNING, SUCCESS, FAILED, KILLED = "WAITING", "RUNNING", "SUCCESS", "FA
 
 
 def say(*words: object) -> None:
-    with contextlib.suppress(OSError):  # a full disk must not end the thread that tells of it
+    with contextlib.suppress(OSError):  # a full disk must not end the thread that reports it
         print(time.strftime("%F %T"), *words, file=sys.stderr, flush=True)
 
 

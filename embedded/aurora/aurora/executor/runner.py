@@ -36,7 +36,7 @@ class Runner:
         self.children, self.checkpoint = Children(), Checkpoint(given, sandbox)
         self.events: queue.SimpleQueue[Event] = queue.SimpleQueue()
         self.running: dict[str, int] = {}  # their pids
-        self.groups: dict[str, int] = {}  # of the last run of each process; 0 of one that did not start
+        self.groups: dict[str, int] = {}  # of the last run of each process; 0 if it did not start
         self.over = threading.Event()  # set when the task begins to stop
 
     def fail_task(self, message: str) -> None:
@@ -50,7 +50,7 @@ class Runner:
             event = self.take_event(min(plan.pause(now), deadline - now))
             if isinstance(event, Ended) and event.process in plan.running:
                 plan.end(event.process, event.code, time.monotonic())
-                # What is left of it may hold the port of its next run. In the ways of former releases it lives on.
+                # What is left of it may hold the port of its next run. In the ways of former releases it survives.
                 if not (self.given.former or plan.outcome()) and (group := self.groups[event.process]):
                     sweep(group)
             elif isinstance(event, Stop) and deadline == math.inf:

@@ -18,7 +18,7 @@ from .reports import say
 from .runner import Runner
 
 # Seconds that processes have after SIGTERM when the task is stopped; a longer finalization_wait counts. In the ways of former
-# releases it alone counts.
+# releases only finalization_wait counts.
 GRACE = 60
 DYING = 10  # seconds for processes to disappear after SIGKILL
 NAMED = 10  # killed processes in a status

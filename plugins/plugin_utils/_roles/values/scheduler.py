@@ -8,27 +8,55 @@ import shlex
 from collections.abc import Mapping
 from typing import Any
 
+from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.routes import read_executor_flags
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import setting
 
 ANNOUNCER_LOGIN = "/etc/aurora-cluster/aurora-executor-zookeeper.json"
 
 
+def _list_servers(ensemble: str) -> set[str]:
+    servers = [server.strip().lower() for server in ensemble.partition("/")[0].split(",")]
+    return {server if ":" in server else f"{server}:2181" for server in servers}
+
+
+def _merge_flags(defaults: Mapping[str, str], options: Mapping[str, Any]) -> Any:
+    """Put the default flags that the operator has not named before the operator's text, which a shell will read."""
+    given = options.get("thermos_executor_flags", "")
+    try:
+        named = read_executor_flags(options) or {}
+    except ValueError:  # only the shell understands its quotes
+        return given
+    if "thermos_executor_flags" in options and not named:  # an empty value asks for no flags at all
+        return given
+    wanted = {name: value for name, value in defaults.items() if name not in named}
+    own = defaults["announcer-ensemble"]
+    if not _list_servers(named.get("announcer-ensemble", own)) <= _list_servers(own):
+        wanted.pop("announcer-zookeeper-auth-config", None)
+    words = [f"--{name}={shlex.quote(value)}" if value else f"--{name}" for name, value in wanted.items()]
+    words += map(str, given if isinstance(given, list) else [given])
+    return " ".join(filter(None, words))
+
+
 def compose_executor_flags(
-    hostvars: Any, groups: Mapping[str, list[str]], endpoints: str, secured: bool
+    hostvars: Any,
+    groups: Mapping[str, list[str]],
+    endpoints: str,
+    secured: bool,
+    options: Mapping[str, Any] | None = None,
 ) -> dict[str, Any]:
     """The filter _executor_flags: return the scheduler's flags about executors: where they announce tasks, how they get images, and what they need."""
 
     def read_agents(name: str) -> Any:
         return setting(hostvars, groups, f"mesos_slave_{name}")
 
-    words = [f"--announcer-ensemble={endpoints}"]
+    defaults = {"announcer-ensemble": endpoints}
     if secured:
-        words.append(f"--announcer-zookeeper-auth-config={ANNOUNCER_LOGIN}")
+        defaults["announcer-zookeeper-auth-config"] = ANNOUNCER_LOGIN
     if read_agents("images") == "executor":
-        words.append("--images")
+        defaults["images"] = ""
         if registry := read_agents("options").get("docker_registry"):
-            words.append(f"--image-registry={shlex.quote(str(registry))}")
-    flags: dict[str, Any] = {"thermos_executor_flags": " ".join(words)}
+            defaults["image-registry"] = str(registry)
+    flags: dict[str, Any] = {"thermos_executor_flags": _merge_flags(defaults, options or {})}
     # Only the needs of the embedded executor are known. Others get the scheduler's defaults.
     if read_agents("executor_install_method") == "package" and "embedded" in read_agents("executor_package_version"):
         flags.update(thermos_executor_cpu=0.01, thermos_executor_ram="48MB")

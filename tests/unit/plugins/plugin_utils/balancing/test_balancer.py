@@ -68,12 +68,18 @@ def test_the_keys_of_a_route_are_read_as_people_type_them():
 
 
 def test_agents_learn_the_routes_and_a_tcp_route_learns_the_machines():
-    balancer = {"cluster_balancer_routes": {"db": TCP, "*": {"job": "a/b/c", "port": "http"}}, "ansible_host": "alias"}
+    balancer = {
+        "cluster_balancer_routes": {"db": {**TCP, "standby": "yes"}, "*": {"job": "a/b/c", "port": "http"}},
+        "ansible_host": "alias",
+    }
     hostvars = Hostvars(lb=balancer | {"cluster_address": "10.0.0.1"}, a={"cluster_address": ["10.0.0.2", "fd00::2"]})
     groups = GROUPS | {"aurora_cluster": ["lb", "a"]}
     assert balancing_routes.list_tcp_clients(hostvars, groups) == ["10.0.0.1", "10.0.0.2", "fd00::2"]
     assert balancing_routes.list_routed_jobs(hostvars, groups) == {
-        "a/b/c": {"*": {"port": "http", "protocol": "http"}, "db": {"port": "", "protocol": "tcp"}}
+        "a/b/c": {
+            "*": {"port": "http", "protocol": "http", "standby": False},
+            "db": {"port": "", "protocol": "tcp", "standby": True},
+        }
     }
 
 
@@ -180,7 +186,7 @@ def test_preflight_refuses_executors_that_announce_nothing(checked):
     def change(groups):
         with_balancer()(groups)
         groups["aurora_scheduler"].setdefault("vars", {})["aurora_scheduler_options"] = {
-            "thermos_executor_flags": "--announcer-serverset-path=/services"
+            "thermos_executor_flags": "--announcer-ensemble="
         }
 
     [problem] = checked(change).problems

@@ -64,6 +64,27 @@ def test_images_add_their_isolators_once():
     assert agent.choose_isolators(["docker/runtime"], "linux", "mesos") == ["docker/runtime", "filesystem/linux"]
 
 
+LOGIN = f"--announcer-zookeeper-auth-config={scheduler.ANNOUNCER_LOGIN}"
+
+
+@pytest.mark.parametrize(
+    ("given", "added"),
+    [
+        ("--stop_timeout_in_secs=250", f"--announcer-ensemble=a:2181,b:2181 {LOGIN} "),
+        ("--announcer-hostname $(hostname -f) --announcer-ensemble B,a:2181", f"{LOGIN} "),
+        ("--announcer-zookeeper-auth-config=/mine", "--announcer-ensemble=a:2181,b:2181 "),
+        ("--announcer-ensemble=a:2181,theirs:2181", ""),
+        ("--announcer-ensemble=a:2182", ""),
+        (f"{LOGIN} --announcer-ensemble=a:2181,b:2181", ""),
+        ("", ""),
+    ],
+)
+def test_executor_flags_are_merged_by_name_and_the_login_stays_in_the_cluster(given, added):
+    options = {"thermos_executor_flags": given}
+    flags = scheduler.compose_executor_flags({"a": {}}, {"mesos_slave": ["a"]}, "a:2181,b:2181", True, options)
+    assert flags["thermos_executor_flags"] == added + given
+
+
 def test_executor_flags_follow_the_agents():
     agents = {"mesos_slave_images": "executor", "mesos_slave_options": {"docker_registry": "/my images"}}
     flags = scheduler.compose_executor_flags({"a": agents}, {"mesos_slave": ["a"]}, "zk:1", secured=False)
