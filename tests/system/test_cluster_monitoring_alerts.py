@@ -61,7 +61,7 @@ HEALTHY = {
     'node_memory_MemAvailable_bytes{machine="a"}': 50,
     'node_memory_MemTotal_bytes{machine="a"}': 100,
 }
-# What is otherwise when an alert fires; None is a figure that nobody tells any more.
+# What is otherwise when an alert fires; None is a figure that is no longer reported.
 WRONG = {
     "DaemonDoesNotAnswer": {'up{component="mesos_slave", instance="a:5051", machine="a"}': 0},
     "NoZooKeeperLeader": {'zk_leads{machine="a"}': 0},
