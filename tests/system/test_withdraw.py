@@ -56,6 +56,10 @@ class Election:
         data = json.dumps({"address": address}).encode() if content is None else content
         return self.zk.create(f"{self.path}/json.info_", data, ephemeral=True, sequence=True)
 
+    def add_replica(self, ip="127.0.0.1"):
+        data = f"log-replica(1)@{ip}:{self.port}".encode()
+        return self.zk.create(f"{self.path}/log_replicas/", data, ephemeral=True, sequence=True, makepath=True)
+
     def close(self):
         self.zk.set_acls(self.path, [make_digest_acl(*LOGIN.split(":", 1), all=True)])
 
@@ -76,19 +80,21 @@ def test_only_the_own_znode_goes(election):
         election.join(ip=ELSEWHERE),
         election.join(b"not JSON"),
         election.join(b"[]"),
-        election.zk.create(f"{election.path}/log_replicas"),
+        election.add_replica("127.0.0.2"),
     ]
-    own = election.join()
+    own, replica = election.join(), election.add_replica()
     assert own in election.run()
+    assert not election.zk.exists(replica)
     assert not election.zk.exists(own)
     assert all(map(election.zk.exists, others))
 
 
 @pytest.mark.parametrize("flags", [{}, {"MESOS_ADVERTISE_IP": "127.0.0.1"}])
 def test_the_znode_stays_while_a_process_listens(election, flags):
-    own = election.join()
+    own, replica = election.join(), election.add_replica()
     with socket.create_server(("127.0.0.1", election.port)):
         assert election.run(**flags) == ""
+    assert election.zk.exists(replica)
     assert election.zk.exists(own)
 
 

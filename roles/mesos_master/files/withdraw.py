@@ -10,10 +10,13 @@ import json
 import os
 import posixpath
 import sys
+import time
 from typing import NamedTuple
 
 import election  # roles/_common/files/election.py, which the role puts beside this file
 import znodes
+
+NOTICE = 0.2  # seconds for the other masters to see that a replica has left
 
 
 class Master(NamedTuple):
@@ -24,6 +27,7 @@ class Master(NamedTuple):
     port: str
     advertise_ip: str
     advertise_port: str
+    quorum: str
 
 
 def read_flag(name: str) -> str:
@@ -60,13 +64,37 @@ def split_address(zk: str) -> tuple[str, str, str]:
     return login, servers, "/" + path.strip("/")
 
 
+def read_replicas(session: znodes.Session, path: str) -> dict[str, str]:
+    """Return znode -> IP:PORT of the registry's replicas."""
+    group, found = posixpath.join(path, "log_replicas"), {}
+    with znodes.unless_gone():
+        for node in [posixpath.join(group, name) for name in session.children(group)]:
+            with znodes.unless_gone():
+                found[node] = session.read(node).partition("@")[2]
+    return found
+
+
+def delete_replica(session: znodes.Session, replicas: dict[str, str], candidate: str) -> None:
+    """A new leader asks the replicas only once, as soon as a quorum is listed. So a dead replica must leave before its candidate."""
+    address = json.loads(candidate)["address"]
+    for node, endpoint in replicas.items():
+        if endpoint == f"{address['ip']}:{address['port']}":
+            with znodes.unless_gone():
+                session.delete(node)
+
+
 def delete_candidates(master: Master, server: str) -> None:
-    """Delete the master's znodes. ZooKeeper never reuses their names, so a master that starts meanwhile keeps its znode."""
+    """Delete the master's znodes. ZooKeeper never reuses their names, so a master that starts meanwhile keeps its own."""
     login, _servers, path = split_address(master.zk)
     with znodes.connect(server, (login,) if login else (), election.ANSWER) as session, znodes.unless_gone():
+        replicas = read_replicas(session, path)  # before the port is checked
         for node in [posixpath.join(path, name) for name in session.children(path) if name.startswith("json.info_")]:
             with znodes.unless_gone():
-                if is_left_by(master, session.read(node)):
+                candidate = session.read(node)
+                if is_left_by(master, candidate):
+                    delete_replica(session, replicas, candidate)
+                    if not master.quorum or len(replicas) <= int(master.quorum):  # no replica to spare
+                        time.sleep(NOTICE)
                     session.delete(node)
                     print(f"The master has left the leader election: deleted {node}.", flush=True)
 
