@@ -3,7 +3,7 @@
 
 watcher.py SETTINGS STATE watch        tell the running HAProxy of each change
 watcher.py SETTINGS STATE prepare      write STATE/haproxy.cfg, with the last known instances
-watcher.py SETTINGS STATE reload PID   prepare, then have HAProxy start a new worker
+watcher.py SETTINGS STATE reload PID   prepare, have HAProxy start a new worker, and fail unless it answers
 watcher.py SETTINGS STATE stop PID     fail the health address, then let HAProxy finish its requests
 
 SETTINGS is the directory that Ansible writes. STATE is the directory of HAProxy's socket and of the last known instances.
@@ -33,6 +33,7 @@ from runtime import Runtime, Server, describe_server
 
 TICK = 1  # seconds between comparisons while nothing changes
 RELOAD = 60  # seconds for a new worker to start
+ANSWER = 10  # seconds for a new worker to answer
 FINISH = 15  # seconds for the last requests when HAProxy stops
 PROBE = 3  # seconds for all health checks before HAProxy starts
 LONGEST = 12000  # characters of a variable; a command must fit into HAProxy's buffer
@@ -75,6 +76,32 @@ def fails_check(address: str, port: int, host: str, path: str, deadline: float) 
         with contextlib.closing(http.client.HTTPConnection(address, port, timeout=left)) as connection:
             connection.request("GET", path, headers={"Host": host, "X-Forwarded-Proto": "https"})
             return connection.getresponse().status >= 400
+    except (OSError, http.client.HTTPException):
+        return False
+
+
+def list_listeners(config: str) -> dict[str, tuple[str, int]]:
+    """Return the first address and port of each of the role's frontends."""
+    found = re.findall(r"^frontend (web|status|tcp:.+)\n  bind (\S+):(\d+)", config, flags=re.MULTILINE)
+    return {name: (address, int(port)) for name, address, port in found}
+
+
+def find_closed_ports(listeners: dict[str, tuple[str, int]]) -> list[int]:
+    """Ask the kernel, because a listener's address may now belong to another machine."""
+    closed = {port for _address, port in listeners.values()}
+    for table in Path("/proc/net").glob("tcp*"):
+        for line in table.read_text(encoding="ascii").splitlines():
+            _number, local, _remote, state, *_rest = line.split()
+            if state == "0A":  # LISTEN
+                closed.discard(int(local.rpartition(":")[2], 16))
+    return sorted(closed)
+
+
+def is_healthy(address: str, port: int) -> bool:
+    try:
+        with contextlib.closing(http.client.HTTPConnection(address, port, timeout=ANSWER)) as connection:
+            connection.request("GET", "/health")
+            return connection.getresponse().status == 200
     except (OSError, http.client.HTTPException):
         return False
 
@@ -161,12 +188,29 @@ class Balancer:
             return runtime.info["Pid"]
         return ""
 
-    def reload(self, master: str) -> None:
-        self.prepare()
+    def replace_worker(self, master: str, signals: int = 1) -> None:
+        """Right after a reload, HAProxy ignores the signal, so it may take several."""
         old = self.find_worker()
-        os.kill(int(master), signal.SIGUSR2)
-        if not wait_until(lambda: self.find_worker() not in ("", old), RELOAD):
-            sys.exit(f"HAProxy started no new worker within {RELOAD} s, and keeps its old configuration")
+        for _signal in range(signals):
+            os.kill(int(master), signal.SIGUSR2)
+            if wait_until(lambda: self.find_worker() not in ("", old), RELOAD / signals):
+                return
+        sys.exit(f"HAProxy started no new worker within {RELOAD} s, and keeps its old configuration")
+
+    def reload(self, master: str) -> None:
+        """If this fails, the role goes back to the previous settings."""
+        self.prepare()
+        listeners = list_listeners((self.state / "haproxy.cfg").read_text(encoding="utf-8"))
+        self.replace_worker(master)
+        # A socket that was opened with `noreuseport`, as up to 1.1.0, blocks a new address on its port. HAProxy then
+        # shuts all its sockets, although the new worker has inherited them. The next worker opens them again.
+        if find_closed_ports(listeners):
+            self.replace_worker(master, signals=RELOAD)
+        if closed := find_closed_ports(listeners):
+            sys.exit(f"After the reload, HAProxy does not listen on port {', '.join(map(str, closed))}")
+        address, port = listeners["status"]
+        if not wait_until(lambda: is_healthy(address, port), ANSWER):
+            sys.exit(f"After the reload, HAProxy does not answer at http://{address}:{port}/health")
 
     def stop(self, master: str = "") -> None:
         """systemd passes no PID if HAProxy has already exited."""
