@@ -6,8 +6,10 @@ A computer without them skips such tests. It does not with `-m system`, so that 
 
 from __future__ import annotations
 
+import contextlib
 import functools
 import os
+import pwd
 import shutil
 import subprocess
 from pathlib import Path
@@ -35,6 +37,14 @@ def is_prepared() -> bool:
 
 def is_below(item: pytest.Item, directory: str) -> bool:
     return resolve(item.path).is_relative_to(ROOT / directory)
+
+
+def pytest_configure():
+    """Ansible looks up the home directory by the account's name. In a container, the account may have none."""
+    with contextlib.suppress(KeyError):
+        if os.access(pwd.getpwuid(os.geteuid()).pw_dir, os.W_OK):
+            return
+    os.environ.setdefault("ANSIBLE_REMOTE_TMP", os.path.expanduser("~/.ansible/tmp"))
 
 
 @pytest.hookimpl(tryfirst=True)  # before -m selects

@@ -142,7 +142,7 @@ def test_a_taken_port_is_named_with_its_holder(preflight):
             "echo 'sudo: a password is required' >&2; exit 1",
             "(sudo: a password is required): provide the sudo password",
         ),
-        ("exec no-such-sudo", "not found): install sudo, or log in as root"),
+        ("exec /no/such/sudo", "not found): install sudo, or log in as root"),
     ],
     ids=["no password", "no sudo"],
 )
@@ -155,7 +155,7 @@ def test_a_machine_where_tasks_cannot_become_root_is_named(preflight, tmp_path, 
         for group in groups.values():
             group["vars"] = dict(LOCAL)
         # Ansible becomes nobody else where it is root already.
-        groups["devtools"]["vars"].update(ansible_become_exe=str(sudo), ansible_become_user="nobody")
+        groups["devtools"]["vars"].update(ansible_become_exe=str(sudo), ansible_become_user="daemon")
 
     lines = problems_in(preflight(change))
     (line,) = [line for line in lines if line.startswith("host devtools: ")]
@@ -184,7 +184,7 @@ def test_no_python_in_the_path_is_fine_where_the_inventory_names_one(preflight, 
 
     def change(groups):
         for group in groups.values():
-            group["vars"] = {**LOCAL, "ansible_become_exe": str(sudo), "ansible_become_user": "nobody"}
+            group["vars"] = {**LOCAL, "ansible_become_exe": str(sudo), "ansible_become_user": "daemon"}
 
     result = preflight(change)
     # This computer may not be what a machine should be; it has a Python all the same.

@@ -100,7 +100,7 @@ def test_where_no_names_are_nobody_has_to_become_root(play, etc_hosts):
     assert counts == {"localhost": 0}
     etc_hosts.write_bytes(BEFORE + block())
     _counts, said = play(
-        "hosts_absent", None, "-e", "ansible_become_exe=/bin/false", "-e", "ansible_become_user=nobody", succeeds=False
+        "hosts_absent", None, "-e", "ansible_become_exe=/bin/false", "-e", "ansible_become_user=daemon", succeeds=False
     )
     assert "Run again as root or with --ask-become-pass" in said
     assert etc_hosts.read_bytes() == BEFORE + block()

@@ -33,6 +33,7 @@ class Clone:
     def run(self, *command: str, status: int = 0, cwd: Path | None = None, **environment: str) -> str:
         # This computer has no set of machines with that name.
         environment |= {"HOME": str(self.home), "PATH": os.environ["PATH"], "LANG": "C.UTF-8", "CLUSTER": "unmade"}
+        environment["ANSIBLE_REMOTE_TMP"] = str(self.home / ".ansible/tmp")  # the account may have no home
         done = subprocess.run(
             command, cwd=cwd or self.root, env=environment, stdin=subprocess.DEVNULL, capture_output=True, check=False
         )

@@ -105,7 +105,7 @@ def test_how_a_file_differs(tmp_path):
     assert look.file_difference(str(path), {"sha256": digest, "mode": "0640"}) == ""
     assert look.file_difference(str(path), {"sha256": digest, "mode": "0644"}) == "mode"
     assert look.file_difference(str(path), {"sha256": "0" * 64}) == "content"
-    assert look.file_difference(str(path), {"owner": "nobody"}) == "owner"
+    assert look.file_difference(str(path), {"owner": "daemon"}) == "owner"
 
 
 @pytest.mark.parametrize(("now", "difference"), [("User=a", ""), ("User=b", "content")])
