@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The scenarios under molecule/ that CI has time for, two at a time, for each of them waits a lot; or those named as arguments, one after another.
+# The scenarios under molecule/ that CI has time for, three at a time, for each of them waits a lot; or those named as arguments, one after another.
 # Molecule calls a scenario without a single test a success, and one that leaves machines behind; this does not.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -25,15 +25,15 @@ if [ "$#" -eq 0 ]; then
   unset PYTHONUNBUFFERED # with it, Python reads each local module from its pipe one byte at a time
   left_out=(aurora exoscale grow ha hosts partial sources)
   names=()
-  for name in secured default cloudstack molecule/*/; do # so that two at a time end together
+  for name in molecule/*/; do
     name="$(basename "$name")"
-    if [ -e "molecule/$name/molecule.yml" ] && [[ " ${names[*]} ${left_out[*]} " != *" $name "* ]]; then names+=("$name"); fi
+    if [ -e "molecule/$name/molecule.yml" ] && [[ " ${left_out[*]} " != *" $name "* ]]; then names+=("$name"); fi
   done
   [ "${#names[@]}" -gt 0 ] || { echo "molecule: no scenario under molecule/" >&2; exit 1; }
   rm -f .cache/molecule/failed
   # What a scenario says comes when it is done. After one that failed (255) no other begins.
   # shellcheck disable=SC2016 # the inner shell's variables
-  xargs --max-procs=2 --max-args=1 bash -c '
+  xargs --max-procs=3 --max-args=1 bash -c '
     started=$SECONDS status=passed
     "$0" "$1" >".cache/molecule/$1.out" 2>&1 || status=FAILED
     cat ".cache/molecule/$1.out"

@@ -10,7 +10,7 @@ name: CI
 permissions:
   contents: read
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }} # a push must not cancel the nightly run
   cancel-in-progress: true
 jobs:
   test:
@@ -19,7 +19,8 @@ jobs:
     container: &debian
       image: debian:12
       # The tests make machines of their own: systemd-nspawn containers with a bridge, cgroups and overlay mounts. An overlay cannot lie on another.
-      options: --privileged --cgroupns host
+      # Without --init, nothing reaps the processes of a killed machine.
+      options: --init --privileged --cgroupns host
       volumes:
         - /sys/fs/cgroup:/sys/fs/cgroup
         - /var/lib/aurora-cluster
