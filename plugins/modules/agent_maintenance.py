@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: agent_maintenance
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.2.0
-short_description: Drain, reactivate or deregister Mesos agents (internal)
+short_description: (internal) Drain, reactivate or deregister Mesos agents
 description:
   - Runs on any machine that can reach the masters and schedulers.
   - To drain agents, the module has Aurora move its tasks (C(drainHosts)), if there are O(schedulers), and then has Mesos kill the remaining tasks

@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: alert_receiver
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.0.0
-short_description: Check a receiver of alerts (internal)
+short_description: (internal) Check a receiver of alerts
 description:
   - Checks a configuration with C(amtool), or sends a test alert through the Alertmanager on the machine.
 options:

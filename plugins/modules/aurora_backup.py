@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: aurora_backup
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.4.0
-short_description: Trigger a backup on an Aurora scheduler (internal)
+short_description: (internal) Trigger a backup on an Aurora scheduler
 description:
   - The scheduler writes a file C(scheduler-backup-DATE) into its backup directory, as it does every hour.
   - In a secured cluster, the module has to run as root, because only root can read the credentials in C(/etc/aurora-cluster/credentials.json).

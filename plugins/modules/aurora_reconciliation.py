@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: aurora_reconciliation
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.3.0
-short_description: Trigger task reconciliation in Aurora and wait until all tasks are running (internal)
+short_description: (internal) Trigger task reconciliation in Aurora and wait until all tasks are running
 description:
   - Makes the leading Aurora scheduler compare its tasks with the tasks in Mesos immediately. By itself, the scheduler does so only a minute after
     its start. Until then, it considers lost tasks to be running.

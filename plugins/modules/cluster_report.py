@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: cluster_report
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.2.0
-short_description: Pack the reports of a cluster's machines into one archive (internal)
+short_description: (internal) Pack the reports of a cluster's machines into one archive
 description:
   - Runs on the controller. Combines the archives of M(aurora.cluster.machine_report) into one archive, with a directory for each machine. Then it
     removes the directory that the archives were fetched to.

@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: component_units
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.0.0
-short_description: Wait until the systemd units of components run and listen (internal)
+short_description: (internal) Wait until the systemd units of components run and listen
 description:
   - A unit passes when it is active and listens on a TCP port. A daemon that rejects its settings exits before it listens.
   - If a unit is stopped, keeps restarting, or does not listen in time, the module fails and shows the unit's last log lines.

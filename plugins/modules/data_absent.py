@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: data_absent
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.0.0
-short_description: Delete the data of a component (internal)
+short_description: (internal) Delete the data of a component
 description:
   - Deletes the content of directories. A directory itself stays, because it may be a disk of its own or a link to a disk.
   - What is mounted inside a directory stays, with a warning.

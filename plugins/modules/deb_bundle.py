@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: deb_bundle
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.2.0
-short_description: Complete a directory of .deb files with all dependencies (internal)
+short_description: (internal) Complete a directory of .deb files with all dependencies
 description:
   - Downloads packages and all their dependencies, as for an empty machine. So the directory is enough to install them.
   - It uses C(apt-get) with the apt sources of the computer that the module runs on. C(apt-get) gets its own state directory, so the module does

@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: deb_index
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.1.0
-short_description: Turn a directory of .deb files into an apt source (internal)
+short_description: (internal) Turn a directory of .deb files into an apt source
 description:
   - Writes the file C(Packages), which apt needs to install from a directory of C(.deb) files. It only needs C(dpkg-deb), which every Debian
     machine has.

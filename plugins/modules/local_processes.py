@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: local_processes
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.1.0
-short_description: Keep processes running in the background, with or without systemd (internal)
+short_description: (internal) Keep processes running in the background, with or without systemd
 description:
   - Starts commands that stay in the foreground, and keeps them running in the background. If systemd is PID 1, each command runs as a transient
     unit. Otherwise it runs in its own session.

@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: machine_updates
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.4.0
-short_description: List or install Debian's updates on a machine (internal)
+short_description: (internal) List or install Debian's updates on a machine
 description:
   - Returns the pending updates, whether the machine has to reboot and why, and the cluster's daemons that still use replaced files.
   - The playbook C(aurora.cluster.update_machines) installs them with this module, one machine after another. The module itself neither

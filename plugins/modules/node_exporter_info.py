@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: node_exporter_info
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.0.0
-short_description: Find out whether a machine serves its metrics, and what is left to do (internal)
+short_description: (internal) Find out whether a machine serves its metrics, and what is left to do
 description:
   - Requests the metrics as Prometheus does. The collection configures only a node exporter that it has installed itself.
   - Warns if the file system of a data directory has no metrics.

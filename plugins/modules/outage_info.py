@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: outage_info
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.2.0
-short_description: Read a machine's own view of an outage (internal)
+short_description: (internal) Read a machine's own view of an outage
 description:
   - Tries to connect to members of the cluster, and reads the last error of units on this machine. It changes nothing.
 options:

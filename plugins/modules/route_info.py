@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: route_info
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.0.0
-short_description: List the healthy instances of each route, and prepare a drain (internal)
+short_description: (internal) List the healthy instances of each route, and prepare a drain
 description:
   - Asks the balancers. An instance is healthy if it passes the check of every balancer that answers.
   - With O(agents), the module waits until the instances that have moved to other agents answer. It warns if the drain takes a route's last instance.

@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: scheduler_guard
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.1.0
-short_description: Warn if the upstream scheduler's guard does not compile or is not loaded (internal)
+short_description: (internal) Warn if the upstream scheduler's guard does not compile or is not loaded
 description:
   - With O(scripts), the module compiles the guard against the installed scheduler. With O(port), it asks the running scheduler for the guard.
   - The module never reports a change, because the compiled classes are only a cache. A scheduler that finds none compiles the guard as it starts.

@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: scheduler_java_check
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.0.0
-short_description: Fail if the upstream scheduler would start on a Java on which it cannot reach ZooKeeper (internal)
+short_description: (internal) Fail if the upstream scheduler would start on a Java on which it cannot reach ZooKeeper
 description:
   - The ZooKeeper client of the releases 0.26 and 0.27 needs a correction on Java 14 and later. The role's Java starter makes this correction.
   - The module fails if the scheduler's start script would run such a Java without the starter. It reads the script, and runs nothing.

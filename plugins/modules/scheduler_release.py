@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: scheduler_release
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.4.0
-short_description: Cache a released Aurora scheduler package on the controller (internal)
+short_description: (internal) Cache a released Aurora scheduler package on the controller
 description:
   - Downloads the package if it is missing, and saves its checksum beside it. From then on, a file with a different checksum is rejected.
   - You can also put the package into O(directory) yourself.

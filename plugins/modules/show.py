@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: show
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.4.0
-short_description: Show lines of text as they are (internal)
+short_description: (internal) Show lines of text as they are
 description:
   - Prints lines, for example of a table, without the quotes and brackets that M(ansible.builtin.debug) puts around them.
   - It runs on the controller and changes nothing.

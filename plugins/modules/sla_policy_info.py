@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: sla_policy_info
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.0.0
-short_description: List the jobs whose SLA policy can delay a drain (internal)
+short_description: (internal) List the jobs whose SLA policy can delay a drain
 description:
   - Asks the leading scheduler. The embedded scheduler enforces no policy, so its list is empty.
   - If no scheduler answers, the module warns and does not fail.

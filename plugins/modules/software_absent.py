@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: software_absent
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.0.0
-short_description: Remove packages that this collection installed (internal)
+short_description: (internal) Remove packages that this collection installed
 description:
   - Removes a package only if the machine has recorded that this collection installed it.
   - A package stays, with a warning, if it is on hold or if another package needs it.

@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: zookeeper_info
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.1.0
-short_description: Read the state of a ZooKeeper server (internal)
+short_description: (internal) Read the state of a ZooKeeper server
 description:
   - Sends the four letter word C(srvr) and reads the answer. Since 3.5.3, it is the only such word that every server answers by default.
   - A server that runs but has no quorum answers without a mode. RV(mode) is then V(none).

@@ -37,4 +37,4 @@ def test_only_the_filters_for_users_are_listed():
 
 def test_each_other_module_says_that_it_is_internal():
     listed, _warnings = list_plugins("module")
-    assert {name for name, text in listed.items() if not text.endswith(" (internal)")} == MODULES_FOR_USERS
+    assert {name for name, text in listed.items() if not text.startswith("(internal) ")} == MODULES_FOR_USERS
