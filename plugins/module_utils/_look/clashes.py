@@ -69,7 +69,8 @@ def find_taken(run: Run, path: str, own_paths: list[str], has_own_check: bool) -
     remedy = "and the daemon would become its owner. Use a new subdirectory."
     status, said, _errors = run(["dpkg-query", "--search", real])
     if status == 0:
-        if not DAEMONS_PACKAGES.search(said.rpartition(": ")[0]):
+        packages = said.rpartition(": ")[0].split(", ")
+        if not all(map(DAEMONS_PACKAGES.search, packages)):
             yield f"{path} is a directory of the system, {remedy}"
         return
     own = [os.path.basename(one) for one in own_paths if os.path.realpath(os.path.dirname(one)) == real]

@@ -33,6 +33,7 @@ def find(directory, wanted=(), package="", is_state=False, is_deployed=True, own
         ([], {}, ""),
         ([], {"package": "base-files"}, "is a directory of the system"),
         (["scheduler-backup-2026-01-01-00-00"], {"package": "base-files"}, "is a directory of the system"),
+        ([], {"package": "base-files, zookeeper"}, "is a directory of the system"),
         (["notes"], {}, "contains other files"),
         (["notes"], {"package": "libzookeeper-java, zookeeper"}, ""),
         (["notes", "zoo.cfg"], {"wanted": ["zoo.cfg"]}, ""),
