@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The scenarios under molecule/ that CI has time for, three at a time, for each of them waits a lot; or those named as arguments, one after another.
+# The scenarios under molecule/ that CI has time for, three at a time, because they mostly wait; or the named scenarios, one after another.
 # Molecule calls a scenario without a single test a success, and one that leaves machines behind; this does not.
 set -euo pipefail
 cd "$(dirname "$0")/.."
