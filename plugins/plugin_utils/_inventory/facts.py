@@ -8,24 +8,17 @@ aurora_cluster_zookeeper is both a fact and a variable. Neither can be renamed, 
 
 from __future__ import annotations
 
-import copy
 from collections.abc import Mapping
 from typing import Any
 
 from ansible.vars.hostvars import HostVars, HostVarsVars
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import (
+    get_loader,
+    read_without_facts,
+)
 
 FACTS = frozenset(f"aurora_cluster_{component}" for component in COMPONENTS)
-
-
-class _OtherFacts:
-    """A view of Ansible's fact cache without the facts of component_facts."""
-
-    def __init__(self, cache: Any) -> None:
-        self._cache = cache
-
-    def get(self, host: str) -> dict[str, Any]:
-        return {name: value for name, value in self._cache.get(host).items() if name not in FACTS}
 
 
 def read_raw_variables(hostvars: HostVars, host: str) -> dict[str, Any]:
@@ -34,15 +27,13 @@ def read_raw_variables(hostvars: HostVars, host: str) -> dict[str, Any]:
     if not any(name in raw and name in raw.get("ansible_facts", {}) for name in FACTS):
         return raw
     # Only Ansible knows which of the inventory's values a fact has hidden.
-    manager = copy.copy(hostvars._variable_manager)
-    manager._fact_cache = _OtherFacts(manager._fact_cache)
-    variables = manager.get_vars(host=hostvars._inventory.get_host(host), include_hostvars=False)
+    variables = read_without_facts(hostvars, host, FACTS)
     return {**variables, "ansible_facts": raw["ansible_facts"]}
 
 
 def read_variable(hostvars: Mapping[str, Any], host: str, name: str) -> Any:
     """Return the user's value of a variable that has the name of a fact, or None if the user has set none."""
     if isinstance(hostvars, HostVars):
-        return HostVarsVars(read_raw_variables(hostvars, host), hostvars._loader, host).get(name)
+        return HostVarsVars(read_raw_variables(hostvars, host), get_loader(hostvars), host).get(name)
     value = hostvars[host].get(name)
     return None if isinstance(value, Mapping) else value

@@ -4,8 +4,9 @@
 
 from __future__ import annotations
 
+import copy
 import os
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import Any
 
 from ansible.errors import AnsibleError
@@ -48,10 +49,41 @@ def find_origin(value: object) -> Any:
 def require_origins(purpose: str) -> None:
     """Fail if this ansible-core does not tell where values are from. The purpose would be unsafe without that."""
     if Origin is None:
-        raise AnsibleError(
-            f"With ansible-core {__version__}, this release of aurora.cluster cannot {purpose}. "
-            "Upgrade the collection, or use an earlier ansible-core."
-        )
+        raise _make_error(purpose)
+
+
+def _make_error(purpose: str) -> AnsibleError:
+    return AnsibleError(
+        f"With ansible-core {__version__}, this release of aurora.cluster cannot {purpose}. "
+        "Upgrade the collection, or use an earlier ansible-core."
+    )
+
+
+def get_loader(hostvars: Any) -> Any:
+    try:
+        return hostvars._loader
+    except AttributeError:
+        raise _make_error("read the inventory's variables") from None
+
+
+class _OtherFacts:
+    """A view of Ansible's fact cache without some facts."""
+
+    def __init__(self, cache: Any, hidden: Collection[str]) -> None:
+        self._cache, self._hidden = cache, hidden
+
+    def get(self, host: str) -> dict[str, Any]:
+        return {name: value for name, value in self._cache.get(host).items() if name not in self._hidden}
+
+
+def read_without_facts(hostvars: Any, host: str, facts: Collection[str]) -> dict[str, Any]:
+    """Return a host's variables without templating, as if it lacked these facts."""
+    try:
+        manager, inventory = copy.copy(hostvars._variable_manager), hostvars._inventory
+        manager._fact_cache = _OtherFacts(manager._fact_cache, facts)
+    except AttributeError:
+        raise _make_error("tell facts from variables, unless inject_facts_as_vars is false") from None
+    return manager.get_vars(host=inventory.get_host(host), include_hostvars=False)
 
 
 def find_playbook_path(name: str) -> str | None:

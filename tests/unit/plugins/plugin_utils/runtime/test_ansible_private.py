@@ -42,3 +42,10 @@ def test_preflight_goes_on_without_the_variables_of_an_import(monkeypatch, check
     monkeypatch.setattr(ansible_private, "TemplateContext", None)
     monkeypatch.setattr(ansible_private, "Omit", None)
     assert checked(imported="{firewall_enabled: true}").problems == []
+
+
+def test_hostvars_of_another_shape_are_reported_with_the_version():
+    with pytest.raises(AnsibleError, match=f"With ansible-core {__version__}, .* inject_facts_as_vars"):
+        ansible_private.read_without_facts({}, "one", ["aurora_cluster_zookeeper"])
+    with pytest.raises(AnsibleError, match=f"With ansible-core {__version__}, .* the inventory's variables"):
+        ansible_private.get_loader({})
