@@ -17,8 +17,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files i
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import Loss
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.turns import list_expired
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.asked import list_disk_problems
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.machines import TAKES_NOTHING, last_words
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.asked import explain_silence, list_disk_problems
 
 Answers = Mapping[str, Mapping[str, Mapping[str, Any]]]  # component -> host -> answer
 
@@ -59,10 +58,11 @@ def _find_machine_fault(hostvars: Any, groups: Groups, host: str) -> Fault | Non
     variables = raw(hostvars, host)
     units, problem = variables.get(UNITS, {}), variables.get("_common_machine", {}).get("problem")
     if units.get("unreachable") or problem:
-        reason = str(units.get("msg", "") if units.get("unreachable") else problem["reason"])
-        if full := TAKES_NOTHING.search(reason):
-            return Fault(host, Kind.DISK, _name_disk_fault(full[0]))
-        return Fault(host, Kind.UNREACHABLE, f"unreachable ({last_words(reason)})")
+        error = str(units.get("msg", "") if units.get("unreachable") else problem["reason"])
+        reason, is_disk = explain_silence(error)
+        if is_disk:
+            return Fault(host, Kind.DISK, _name_disk_fault(reason))
+        return Fault(host, Kind.UNREACHABLE, f"unreachable ({reason})")
     if disks := list_disk_problems(hostvars, groups, host):
         return Fault(host, Kind.DISK, _name_disk_fault(disks[0].partition(f"host {host}: ")[2] or disks[0]))
     return None
