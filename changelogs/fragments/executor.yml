@@ -11,3 +11,4 @@ minor_changes:
   - executor - a task's status names the processes that had to be killed, and the files that exceeded its ``disk``.
   - executor - with ``Logger(mode="plain")``, a process writes to plain files.
   - cluster_balancer - the key ``standby`` of a route lets instances keep their port closed.
+  - executor - ``Unpack(URL, sha256=..., login=...)`` in a job file downloads and unpacks an archive, and each agent keeps a copy.

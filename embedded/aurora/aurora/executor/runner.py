@@ -9,7 +9,9 @@ import threading
 import time
 from collections.abc import Callable
 
+from ..common.archive_command import read_command
 from . import logs
+from .archives import launch
 from .events import Ended, Event, Healthy, Stop
 from .job import Assignment, Process
 from .plan import FAILED, Plan
@@ -37,6 +39,7 @@ class Runner:
         self.events: queue.SimpleQueue[Event] = queue.SimpleQueue()
         self.running: dict[str, int] = {}  # their pids
         self.groups: dict[str, int] = {}  # of the last run of each process; 0 if it did not start
+        self.reasons: dict[str, str] = {}  # why the last run failed; only Unpack gives a reason
         self.over = threading.Event()  # set when the task begins to stop
 
     def fail_task(self, message: str) -> None:
@@ -76,12 +79,16 @@ class Runner:
     def start_process(self, process: Process, run: int) -> int:
         """Start one run of a process, and return its pid."""
 
-        def note_end(code: int) -> None:
+        def note_end(code: int, reason: str = "") -> None:
+            self.reasons[process.name] = reason
             self.output.flush()
             self.events.put(Ended(process.name, code))
 
         sandbox = self.sandbox
         with self.output.open_streams(process.name, run, process.logger or self.settings.logger) as streams:
+            if read_command(process.cmdline):
+                order = launch.compose_order(process.cmdline, self.given, sandbox, self.settings.archive_limit)
+                return launch.start_unpacking(self.children, order, streams, note_end)
             options = {"cwd": sandbox.path, "env": sandbox.environment(), **sandbox.identity(), **streams}
             return self.children.start(sandbox.command([*SHELL, process.cmdline]), note_end, **options).pid
 

@@ -18,6 +18,12 @@ def executors() -> dict[str, str]:
     return {name: value for name, value in os.environ.items() if name != "MESOS_EXECUTOR_AUTHENTICATION_TOKEN"}
 
 
+def find_work_directory(run: Path) -> Path:
+    """Agents keep tasks in WORK_DIR/slaves/ID/frameworks/ID/executors/ID/runs/ID."""
+    above = [parent.parent for parent in run.absolute().parents if parent.name == "slaves"]
+    return above[-1] if above else Path("/var/lib/mesos/agent")
+
+
 class Sandbox:
     """RUN/sandbox is its user's alone; the directory above it lets that user's group through, and no one else."""
 

@@ -53,6 +53,7 @@ class Settings(NamedTuple):
     threads: int = 8192  # that a task may have where there are limits
     images: Images = Images()
     quota: bool = False  # whether processors that nobody else wants are not for it either
+    archive_limit: int = 2 * GB  # of the archives that an agent keeps for one role
 
     def user_of(self, role: str) -> str:
         """Return the name of the user that a role's processes run as; an empty one stands for who runs this program."""
@@ -86,6 +87,12 @@ def parse(words: list[str] | None = None) -> Settings:
         "--cpu-quota",
         action="store_true",
         help="cap CPU time at the reserved amount when Mesos cannot enforce limits, like cgroups_enable_cfs (not in Apache Aurora)",
+    )
+    parser.add_argument(
+        "--archive-limit-gb",
+        type=float,
+        default=2,
+        help="size of the archives of Unpack that an agent keeps for each role (not in Apache Aurora)",
     )
     logs = parser.add_argument_group("processes without their own logger")
     logs.add_argument("--runner-logger-destination", default="file", choices=["file", "console", "both", "none"])
@@ -152,4 +159,5 @@ def parse(words: list[str] | None = None) -> Settings:
             given.sandbox_mount_point,
         ),
         given.cpu_quota,
+        int(given.archive_limit_gb * GB),
     )

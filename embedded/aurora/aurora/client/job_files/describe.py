@@ -5,6 +5,7 @@ import getpass
 import re
 from typing import Any
 
+from ...common.archive_command import read_command
 from .containers import JobError, camel
 from .images import told
 from .job_text import text_of
@@ -63,9 +64,18 @@ def with_tier(job: dict[str, Any], tiers: dict[str, Any]) -> dict[str, Any]:
     return {**job, "tier": fit[0] if fit else tiers["defaultTierName"]}
 
 
+def check_archives(job: dict[str, Any]) -> None:
+    for process in job["task"]["processes"]:
+        try:
+            read_command(process["cmdline"])
+        except ValueError as error:
+            raise JobError(f"Unpack in process {process['name']}: {error}") from None
+
+
 def configuration(job: dict[str, Any], ports: list[str], images: str | None = None) -> dict[str, Any]:
     """The JobConfiguration of a whole job, defaults included. ports are those that the scheduler has to choose; images is how
     the cluster runs them (images.py)."""
+    check_archives(job)
     executor, owner = job["executor_config"], {"user": getpass.getuser()}
     data = text_of(job) if executor["name"] == EXECUTOR else executor["data"]
     task: dict[str, Any] = {

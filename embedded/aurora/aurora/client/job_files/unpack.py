@@ -7,6 +7,7 @@ from collections.abc import Callable
 from pathlib import PurePosixPath
 from typing import Any
 
+from ...common.archive_command import Archive
 from . import schema
 from ._packing import Packed, PackingError, pack_files, select_files
 from .packed_text import write_command
@@ -30,6 +31,9 @@ def make_word(reading: list[str], tell: Callable[[str], None]) -> Callable[..., 
             raise UnpackError(f"into={into!r} must be a relative path inside the sandbox")
         if not source:
             raise UnpackError('the name of the directory is empty. For the directory of the job file, write "."')
+        if "://" in source or (sha256 and source.startswith("{{")):  # it is checked when its values are bound
+            archive = Archive(source, str(sha256), str(login or ""), str(target))
+            return schema.Process(name=name, cmdline=archive.write_command())
         if sha256 or login:
             raise UnpackError("sha256 and login are only for an archive at a URL")
         try:
