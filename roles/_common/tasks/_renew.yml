@@ -11,8 +11,9 @@
     daemon_reload: true
   loop: "{{ ansible_facts[_common_fact].daemons | dict2items }}"
   loop_control: {loop_var: __item, label: "{{ __item.key }}"}
+  vars:
+    # In check mode nothing was written, and what would have been still differs.
+    __unwritten: "{{ ansible_check_mode and __item.value.differs.values() | difference(['owner', 'mode']) | length > 0 }}"
   when:
     - __item.value.active
-    # In check mode nothing was written, and what would have been still differs.
-    - (__item.value.unread ~ __item.value.hangs) | length > 0
-      or (ansible_check_mode and __item.value.differs.values() | difference(['owner', 'mode']) | length > 0)
+    - __item.value.unread | length > 0 or __item.value.hangs | length > 0 or __unwritten
