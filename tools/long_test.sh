@@ -5,12 +5,17 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-parts=(layouts embedded exoscale hosts partial sources default secured grow ha aurora fresh)
+parts=(layouts embedded exoscale hosts partial sources default secured grow ha aurora outages fresh)
 [ "$#" -gt 0 ] || { printf '%s\n' "${parts[@]}"; exit; }
 part=$1
 [[ " ${parts[*]} " = *" $part "* ]] || { echo "long-$part: there is no such part. The parts are: ${parts[*]}" >&2; exit 2; }
-if [ "$part" = aurora ] && [ -z "${AURORA:-}" ]; then
-  echo "long-aurora: left out, because it needs the upstream scheduler: make long-aurora AURORA=/path/to/archive.tar"
+outages=(env PYTHONPATH=tests:tests/support python -m outages)
+if [ "$part" = outages ] && [ -n "${ROUNDS:-}" ]; then # single rounds are not recorded
+  read -ra rounds <<<"$ROUNDS"
+  exec "${outages[@]}" "${rounds[@]}"
+fi
+if [[ "$part" =~ ^(aurora|outages)$ && -z "${AURORA:-}" ]]; then
+  echo "long-$part: left out, because it needs the upstream scheduler: make long-$part AURORA=/path/to/archive.tar"
   exit
 fi
 
@@ -22,6 +27,7 @@ case "$part" in
   layouts) pytest --numprocesses 2 --dist loadgroup -m operation tests/layouts ;;
   embedded) for tests in embedded/*/tests; do pytest -m slow "$tests"; done ;;
   aurora) pytest embedded/aurora/tests/compare_with_upstream.py; tools/molecule.sh aurora ;;
+  outages) "${outages[@]}" ;;
   fresh) pytest --capture=no tests/fresh ;;
   *) tools/molecule.sh "$part" ;;
 esac

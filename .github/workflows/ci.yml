@@ -44,11 +44,11 @@ jobs:
   long:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: ${{ matrix.part == 'outages' && 360 || 90 }}
     strategy:
       fail-fast: false
       matrix:
-        part: [layouts, embedded, exoscale, hosts, partial, sources, default, secured, grow, ha, aurora, fresh]
+        part: [layouts, embedded, exoscale, hosts, partial, sources, default, secured, grow, ha, aurora, outages, fresh]
     container: *debian
     steps:
       - *git
@@ -56,7 +56,7 @@ jobs:
       - *owner
       - *pythons
       - name: Download the upstream scheduler's archive, which the repository's variable AURORA_ARCHIVE_URL names
-        if: matrix.part == 'aurora'
+        if: matrix.part == 'aurora' || matrix.part == 'outages'
         env:
           URL: ${{ vars.AURORA_ARCHIVE_URL }}
         run: /usr/lib/apt/apt-helper download-file "${URL:?set the variable AURORA_ARCHIVE_URL}" /tmp/aurora-scheduler.tar

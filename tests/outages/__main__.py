@@ -1,0 +1,128 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Run rounds of faults on three machines of this computer. AURORA names the archive of the upstream scheduler."""
+
+from __future__ import annotations
+
+import argparse
+import hashlib
+import os
+import sys
+import time
+from pathlib import Path
+
+from scenario import ROOT, Scenario
+
+from outages import machines, settings, truth, workload
+from outages.cluster import UNITS, Cluster, Failed, require, wait_until_right
+from outages.draw import MACHINES, SEEDS, Story, draw_story, read_story
+from outages.rounds import Round, find_problem
+
+LOGS = ROOT / ".cache/outages"
+
+
+def describe_upstream() -> dict[str, str]:
+    archive = Path(os.environ["AURORA"]).resolve()
+    return {
+        "aurora_scheduler_install_method": "archive",
+        "aurora_scheduler_archive_url": str(archive),
+        "aurora_scheduler_archive_checksum": f"sha256:{hashlib.sha256(archive.read_bytes()).hexdigest()}",
+        "aurora_scheduler_java_options": "-Xmx384m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
+        " -Djava.net.preferIPv4Stack=true -Djava.library.path=/usr/lib",
+    }
+
+
+def can_use_machines(cluster: Cluster, story: Story) -> bool:
+    has_upstream = "aurora_scheduler_archive_url" in settings.read_variables(cluster)
+    return cluster.secrets.exists() and story.upstream == has_upstream and not story.begins_empty
+
+
+def prepare(cluster: Cluster, story: Story) -> None:
+    """Give the round a whole cluster, or empty machines."""
+    if not can_use_machines(cluster, story):
+        settings.write_variables(cluster, describe_upstream() if story.upstream else {})
+        machines.destroy(cluster)
+        machines.power_on(cluster)
+        if story.begins_empty:
+            return
+        cluster.play("site")
+    workload.start_jobs(cluster)
+    require(lambda: find_problem(cluster), "before the round")
+    # An alert that still fires from the last round could not fire for this one.
+    wait_until_right(lambda: "firing" if truth.list_alerts(cluster, cluster.monitors) else "", 60)
+
+
+def save_journals(cluster: Cluster, since: float) -> None:
+    units = " ".join(f"--unit={unit}" for unit in UNITS.values())
+    for machine in MACHINES:
+        journal = cluster.try_on(machine, f"journalctl --since=@{since:.0f} {units} | head -n 50000")
+        cluster.log.with_suffix(f".{machine}.journal").write_text(journal.said)
+
+
+def play_round(cluster: Cluster, story: Story) -> bool:
+    cluster.log = LOGS / f"{story.seed or str(story).replace(' ', ',')}.log"
+    cluster.log.write_text(f"{story}\n")
+    print(f"== {story.seed or 'named'}: {story}{' (upstream)' if story.upstream else ''}", flush=True)
+    prepare(cluster, story)
+    began = time.time()
+    findings = Round(cluster, story).play()
+    for finding in findings:
+        print(f"- {finding}")
+    print(f"{'FAILED' if findings else 'passed'} after {time.time() - began:.0f} s: {cluster.log}", flush=True)
+    if findings:
+        save_journals(cluster, began)
+    return not findings
+
+
+def read_arguments() -> tuple[argparse.Namespace, list[Story]]:
+    parser = argparse.ArgumentParser(prog="outages", description=__doc__)
+    parser.add_argument("rounds", nargs="*", help="a seed, or faults and an operation: frozen:zookeeper:leader,backup")
+    parser.add_argument("--upstream", action="store_true", help="run the named rounds with the upstream scheduler")
+    parser.add_argument("--keep", action="store_true", help="stop at the first failure, and keep the machines")
+    parser.add_argument("--list", action="store_true", help="only print the rounds")
+    parser.add_argument("--destroy", action="store_true", help="only remove the machines and their disks")
+    arguments = parser.parse_args()
+    try:
+        words = arguments.rounds or map(str, SEEDS)
+        stories = [
+            draw_story(int(word)) if word.isdecimal() else read_story(word, arguments.upstream) for word in words
+        ]
+    except ValueError as error:
+        parser.error(str(error))
+    needs_archive = any(story.upstream for story in stories) and not (arguments.list or arguments.destroy)
+    if needs_archive and not os.path.isfile(os.environ.get("AURORA", "")):
+        parser.error("these rounds need the upstream scheduler: make long-outages AURORA=/path/to/archive.tar")
+    return arguments, sorted(stories, key=lambda story: story.upstream)
+
+
+def main() -> int:
+    arguments, stories = read_arguments()
+    if arguments.list:
+        print("\n".join(f"{story.seed}: {story}" for story in stories))
+        return 0
+    LOGS.mkdir(parents=True, exist_ok=True)
+    scenario = Scenario("outages", Path(__file__).with_name("inventory.yml"), LOGS / "settings.json")
+    cluster = Cluster(scenario, scenario.state / "secrets", LOGS / "machines.log", MACHINES, MACHINES[:2], MACHINES[1:])
+    settings.write_variables(cluster, settings.read_variables(cluster))
+    if arguments.destroy:
+        machines.destroy(cluster)
+        return 0
+    passed = 0
+    try:
+        for story in stories:
+            if play_round(cluster, story):
+                passed += 1
+            elif arguments.keep:
+                break
+            else:
+                machines.destroy(cluster)  # so that the next round does not inherit the failure
+    except Failed as error:
+        print(f"The round could not begin, see {cluster.log}: {error}")
+    finally:
+        if not arguments.keep:
+            machines.destroy(cluster)
+    print(f"{passed} of {len(stories)} rounds passed")
+    return 0 if passed == len(stories) else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())

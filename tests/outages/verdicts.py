@@ -1,0 +1,66 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reads the first lines of `status` as an operator does, and compares them with the faults."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+
+from outages.cluster import Failed, Outcome
+from outages.faults import CutOff, Fault, PowerCut
+
+HEAD = re.compile(r"^\S+ is (healthy|unhealthy:)$\n?((?:[- ] .*\n)*)(?:What to do:\n((?:[- ] .*\n)*))?", re.MULTILINE)
+# A refusal may name a cause in other words than `status`.
+SYNONYMS = {
+    "disk is full": "no space left|has only 0 mib free",
+    "is stopped": "is down",
+    "does not answer": "timed out",
+    "cannot reach": "timed out",
+}
+
+
+@dataclass(frozen=True)
+class Verdict:
+    healthy: bool
+    problems: list[str]
+    commands: list[str]
+
+
+def read_verdict(outcome: Outcome) -> Verdict:
+    if not (head := HEAD.search(outcome.said)):
+        raise Failed(f"status gave no verdict: {outcome.said[-600:]}")
+    healthy = head[1] == "healthy"
+    if healthy != (outcome.status == 0):
+        raise Failed(f"status says {head[1]} and ends with {outcome.status}")
+    return Verdict(healthy, re.findall(r"^- (.*)", head[2], re.MULTILINE), re.findall(r"Run: (.*)", head[3] or ""))
+
+
+def find_wrong_blame(verdict: Verdict, faults: list[Fault], machines: list[str]) -> str:
+    """Each machine with a lasting fault needs one line with its cause, and a machine without a fault must have none."""
+    wrong = []
+    # With the third machine off, nobody can tell which of the other two is isolated.
+    undecidable = {CutOff, PowerCut} <= {type(fault) for fault in faults}
+    for machine in machines:
+        own = [fault for fault in faults if machine in fault.list_machines()]
+        causes = [cause for fault in own for cause in fault.causes] + list(CutOff.causes if undecidable else ())
+        lines = [line for line in verdict.problems if line.startswith(f"{machine}: ")]
+        if len(lines) > 1:
+            wrong.append(f"gives {len(lines)} causes for {machine}")
+        elif lines and not any(cause in lines[0] for cause in causes):
+            wrong.append(f"says `{lines[0]}` instead of {causes or 'nothing'}")
+        elif not lines and any(fault.lasts for fault in own):
+            wrong.append(f"does not name {machine} with {causes}")
+    first = verdict.problems[0] if verdict.problems else "nothing"
+    if not verdict.healthy and first.partition(": ")[0] not in machines:
+        wrong.append(f"begins with `{first}` ({len(verdict.problems)} lines)")
+    return f"status {'; '.join(wrong)}" if wrong else ""
+
+
+def names_cause(outcome: Outcome, faults: list[Fault]) -> bool:
+    """Tell whether a run that stopped has named a machine at fault and its cause."""
+    said = outcome.said.lower()
+    for fault in faults:
+        has_cause = any(cause in said or re.search(SYNONYMS.get(cause, cause), said) for cause in fault.causes)
+        if has_cause and any(machine.lower() in said for machine in fault.list_machines()):
+            return True
+    return False

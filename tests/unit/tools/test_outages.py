@@ -1,0 +1,53 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The rounds of tests/outages cover all kinds, and their checks refuse a wrong `status`."""
+
+from __future__ import annotations
+
+import pytest
+from outages.cluster import Failed, Outcome
+from outages.draw import MACHINES, OPERATIONS, SEEDS, draw_story, read_story
+from outages.faults import KINDS
+from outages.verdicts import find_wrong_blame, read_verdict
+
+
+def test_the_seeds_cover_all_kinds():
+    stories = [draw_story(seed) for seed in SEEDS]
+    assert (len(stories), sum(story.upstream for story in stories)) == (40, 10)
+    assert {fault.kind for story in stories for fault in story.faults} == {*KINDS}
+    assert {story.operation.kind for story in stories} == {*OPERATIONS}
+
+
+def test_a_seed_and_its_words_repeat_the_round():
+    for seed in SEEDS:
+        story = draw_story(seed)
+        named = read_story(str(draw_story(seed)), story.upstream)
+        assert (named.faults, named.operation) == (story.faults, story.operation)
+
+
+@pytest.mark.parametrize("words", ["flood", "backup", "frozen", "cut-off:leader", "damaged:aurora_scheduler"])
+def test_an_impossible_round_is_refused(words):
+    with pytest.raises(ValueError, match=words):
+        read_story(words)
+
+
+@pytest.mark.parametrize(
+    ("lines", "is_right"),
+    [
+        (["node2: zookeeper is stopped"], True),
+        (["node2: zookeeper does not answer"], False),
+        (["node1: zookeeper is stopped"], False),
+        (["node2: zookeeper is stopped", "node3: mesos-master does not answer"], False),
+        (["zookeeper has no leader", "node2: zookeeper is stopped"], False),
+    ],
+)
+def test_only_the_right_machine_and_cause_pass(lines, is_right):
+    said = "\n- ".join(["example is unhealthy:", *lines]) + "\nWhat to do:\n- Start it. Run: mend --now\n"
+    verdict = read_verdict(Outcome(2, said))
+    assert verdict.commands == ["mend --now"]
+    fault = KINDS["stopped"](None, "zookeeper", "node2", None)
+    assert (find_wrong_blame(verdict, [fault], MACHINES) == "") == is_right
+
+
+def test_the_exit_code_must_agree_with_the_verdict():
+    with pytest.raises(Failed, match="ends with 0"):
+        read_verdict(Outcome(0, "example is unhealthy:\n- node1: unreachable\n"))
