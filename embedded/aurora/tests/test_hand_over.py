@@ -4,6 +4,7 @@
 import json
 import signal
 import subprocess
+import urllib.request
 
 import pytest
 from conftest import REPO, free_port, get, started, until
@@ -41,9 +42,14 @@ def test_a_master_serves_again(daemons):
         daemons.stop(ip, signal.SIGKILL)
         withdraw(daemons, "roles/mesos_master/files/withdraw.py", **describe(ip))
 
+    def read_metrics(ip):
+        """A starting master may never answer a request, so the next attempt must come soon."""
+        with urllib.request.urlopen(f"http://{ip}:{ports[ip]}/metrics/snapshot", timeout=5) as answer:
+            return json.load(answer)
+
     def select(metric):
         running = [ip for ip in ADDRESSES if ip in daemons.processes]
-        return [ip for ip in running if json.loads(get(f"http://{ip}:{ports[ip]}/metrics/snapshot")[1]).get(metric)]
+        return [ip for ip in running if read_metrics(ip).get(metric)]
 
     for ip in ADDRESSES:
         start(ip)
