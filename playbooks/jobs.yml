@@ -51,6 +51,7 @@
         at_once: "{{ 'jobs_at_once' | aurora.cluster._read }}"
         keep_going: "{{ 'jobs_keep_going' | aurora.cluster._read }}"
         partly: "{{ 'jobs_partly' | aurora.cluster._read }}"
+        pending_timeout: "{{ 'jobs_pending_timeout' | aurora.cluster._read }}"
         timeout: "{{ 'jobs_timeout' | aurora.cluster._read }}"
         plan_file: "{{ 'jobs_plan_file' | aurora.cluster._read or omit }}"
         user: "{{ 'jobs_user' | aurora.cluster._read }}"

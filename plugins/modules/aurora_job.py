@@ -70,6 +70,13 @@ options:
     type: int
     default: 30
     version_added: 1.1.0
+  pending_timeout:
+    description:
+      - Roll an update back if one of its new tasks stays PENDING for so many seconds. V(0) means never.
+      - It needs O(wait), and is added to O(timeout).
+    type: int
+    default: 0
+    version_added: 1.2.0
   timeout:
     description:
       - The time limit in seconds for the whole module. After that, it fails. The time that a restart watches its tasks does not count.
@@ -189,6 +196,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports impo
 from ansible_collections.aurora.cluster.plugins.module_utils._packing import extract_archives
 
 NETWORK = 7  # the client's code for a scheduler that cannot be found
+BAD_ENDS = (4, 20)  # its codes for an update that has ended without success
 LATE = 124  # of timeout(1)
 CHANGE = re.compile(r"^\s*(add|remove|update) instances:", re.MULTILINE)  # in what `aurora job diff` prints
 UPDATE = re.compile(r"/update/([\w-]+)\s*$", re.MULTILINE)  # in the page that `aurora update start` names
@@ -234,6 +242,7 @@ class Job:
         self.earlier: set[str] = set()  # ids of tasks that ended before the job was launched
         self.waits_for = ""  # what the job's tasks were last seen to do, while it is waited for
         self.changed = False  # whether a command that changes the job was accepted, or is still at work
+        self.updating = False  # whether an update is waited for
         self.complaint = ""  # the standard error of the client's last command
 
     def aurora(self, *arguments: str, accept: tuple = (0,)) -> tuple[int, str]:
@@ -250,7 +259,8 @@ class Job:
         if code == LATE:
             late = f"within {self.module.params['timeout']} s"
             known = f"the job did not start running {late}: {self.waits_for}"
-            self.fail(known if self.waits_for else f"{command} did not finish {late}")
+            undo = f". The update goes on. To undo it, run `aurora update rollback {self.key}`" if self.updating else ""
+            self.fail(known if self.waits_for else f"{command} did not finish {late}{undo}")
         if code not in accept:
             if self.module.params["content"] and re.search("UnpackError: .* is not a directory", err):
                 err += "Name the controller's directory in the option directories"
@@ -282,11 +292,15 @@ class Job:
         found = UPDATE.search(self.with_file("update", "start")[1])
         if not found or not self.module.params["wait"]:
             return found and found.group(1)
-        status = "ROLLING_FORWARD"
+        status, self.updating = "ROLLING_FORWARD", True
+        if limit := self.module.params["pending_timeout"]:
+            self.end += limit
+            self.aurora("update", "wait", self.key, found.group(1), f"--pending-timeout={limit}", accept=(0, *BAD_ENDS))
         while status.startswith("ROLL") and not status.startswith("ROLLED"):
             time.sleep(1)
             out = self.aurora("update", "list", "--write-json", self.key)[1]
             status = next((u["status"] for u in json.loads(out) if u["id"] == found.group(1)), "gone")
+        self.updating = False
         if status != "ROLLED_FORWARD":
             self.aurora("update", "wait", self.key, found.group(1), accept=tuple(range(LATE)))  # it prints the cause
             details = f"For details, run: aurora update info {self.key} {found.group(1)}"
@@ -337,6 +351,8 @@ def refuse_bad_values(module: AnsibleModule) -> None:
         module.fail_json(msg=f"key: expected CLUSTER/ROLE/ENVIRONMENT/NAME of one job, got {key!r}")
     if empty := [name for name, value in module.params["bind"].items() if value is None]:
         module.fail_json(msg=f"{key}: bind: {', '.join(empty)} has no value. Use '' for an empty string")
+    if (limit := module.params["pending_timeout"]) < 0 or (limit and not module.params["wait"]):
+        module.fail_json(msg=f"{key}: pending_timeout must not be negative, and needs wait: true")
     if module.params["watch_secs"] < 0:
         module.fail_json(msg=f"{key}: watch_secs must not be negative")
 
@@ -354,6 +370,7 @@ def main() -> None:
             "bind": {"type": "dict", "default": {}},
             "wait": {"type": "bool", "default": True},
             "watch_secs": {"type": "int", "default": 30},
+            "pending_timeout": {"type": "int", "default": 0},
             "timeout": {"type": "int", "default": 300},
             "client": {"type": "str", "default": "aurora"},
         },

@@ -83,6 +83,13 @@ options:
     description: Whether to change the other jobs if the scheduler refuses some. Otherwise nothing is changed.
     type: bool
     default: false
+  pending_timeout:
+    description:
+      - Roll an update back if one of its new tasks stays PENDING for so many seconds. V(0) means never.
+      - For updates, it is added to O(timeout).
+    type: int
+    default: 0
+    version_added: 1.2.0
   timeout:
     description: Seconds without any progress after which a job counts as failed. The C(watch_secs) of an update are added.
     type: int
@@ -277,6 +284,7 @@ def main() -> None:
             "at_once": {"type": "int", "default": 1},
             "keep_going": {"type": "bool", "default": False},
             "partly": {"type": "bool", "default": False},
+            "pending_timeout": {"type": "int", "default": 0},
             "timeout": {"type": "int", "default": 300},
             "plan_file": {"type": "path"},
             "user": {"type": "str", "default": "nobody"},
@@ -287,6 +295,8 @@ def main() -> None:
     )
     if module.params["at_once"] < 1:
         module.fail_json(msg="Nothing has been changed. at_once (jobs_at_once) must be at least 1.")
+    if module.params["pending_timeout"] < 0:
+        module.fail_json(msg="Nothing has been changed. pending_timeout (jobs_pending_timeout) must not be negative.")
     client, step, wanted = Client(module), module.params["step"] or {}, module.params
     if "stderr" in step:
         module.exit_json(changed=False, lines=read_stderr(**step["stderr"]))
@@ -301,7 +311,7 @@ def main() -> None:
         about = {name: found.pop(name, []) for name in ("errors", "used", "listed", "packed")}
         planned = {} if about["errors"] else client.run("plan", {**given, "read": found})
         module.exit_json(changed=False, others=found["others"], **about, **planned)
-    given = {name: wanted[name] for name in ("at_once", "keep_going", "timeout")}
+    given = {name: wanted[name] for name in ("at_once", "keep_going", "timeout", "pending_timeout")}
     progress = client.run("apply", {**given, "keep": step["keep"], "id": step["id"], "seconds": SECONDS})
     module.exit_json(changed=True, **progress)
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`aurora job revert`, on a scheduler in the same process. A version is the number of seconds that the job sleeps."""
 
+import random
 import re
 
 import pytest
@@ -49,6 +50,11 @@ def test_revert_shows_the_difference_and_needs_no_file(run, world, tmp_path):
         pytest.param([(1, 2), (2, 2, "/0"), (3, 2, "/1")], {0: 2, 1: 1}, id="another version beside"),
         pytest.param([(1, 2), (2, 2), "add {}/0 1"], {0: 1, 1: 1, 2: 1}, id="added since"),
         pytest.param([(1, 3), (2, 3), "kill {}/1"], {0: 1, 2: 1}, id="killed since"),
+        pytest.param([(1, 3), (2, 3, "/0"), "revert {}"], {0: 2, 1: 1, 2: 1}, id="canary reverted"),
+        pytest.param([(1, 3), (2, 3, "/0"), (1, 3)], {0: 2, 1: 1, 2: 1}, id="canary withdrawn"),
+        pytest.param([(1, 3), (2, 3), "kill {}/1", (2, 3)], {0: 1, 1: 1, 2: 1}, id="gap refilled"),
+        pytest.param([(1, 3), "kill {}/1", (2, 3)], {0: 1, 1: 1, 2: 1}, id="gap filled by the release"),
+        pytest.param([(1, 2), (2, 2, "/0"), (3, 2), "revert {}"], {0: 3, 1: 3}, id="revert of two updates"),
     ],
 )
 def test_what_returns(run, world, history, former):
@@ -174,3 +180,64 @@ def test_failed_first_update_has_nothing_before_it(run, world, tmp_path):
     fail_update(run, world, tmp_path, 3)
     code, _out, err = run("job", "revert", KEY)
     assert (code, "has no version before its update" in err) == (6, True)
+
+
+def test_an_instance_whose_past_is_forgotten_is_refused(run, world):
+    for version in (1, 2):
+        ok(deploy(run, version, 2))
+    ok(run("job", "add", "--wait-until=RUNNING", f"{KEY}/0", 1))
+    ok(run("job", "restart", "--watch-secs=0", KEY))
+    for task in world.scheduler.tasks("KILLED"):
+        world.scheduler.forget(task)
+    code, _out, err = run("job", "revert", KEY)
+    assert (code, "do not say what instances [2] ran" in err, versions(world)) == (6, True, {0: 2, 1: 2, 2: 2})
+
+
+class Model:
+    """The versions of four instances, and a copy of them from before the last release."""
+
+    def __init__(self):
+        self.now, self.before, self.released = dict.fromkeys(range(4), 1), None, None
+
+    def deploy(self, version, instances):
+        if any(self.now.get(instance) != version for instance in instances):
+            if version != self.released:
+                self.before, self.released = self.now, version
+            self.now = self.now | dict.fromkeys(instances, version)
+
+    def kill(self, instance):
+        self.now = {i: version for i, version in self.now.items() if i != instance}
+
+    def revert(self):
+        """Return whether the copy gives a version for each instance, and differs."""
+        former = {i: version for i, version in (self.before or {}).items() if i in self.now}
+        if len({*former.values()}) == 1:
+            former = dict.fromkeys(self.now, former[0])
+        if former.keys() != self.now.keys() or former == self.now:
+            return False
+        self.now, self.before, self.released = former, self.now, None
+        return True
+
+
+@pytest.mark.parametrize("seed", range(6))
+def test_drawn_histories_agree_with_a_plain_model(run, world, seed):
+    chance, model, story = random.Random(seed), Model(), []
+    ok(deploy(run, 1, 4))
+    for verb in [*chance.choices(["update", "canary", "kill", "revert"], [2, 3, 1, 3], k=12), "revert"]:
+        version, instance = chance.randint(1, 3), chance.choice(sorted(model.now))
+        story.append((verb, version, instance))
+        if verb == "update" and {*model.now.values()} != {version}:
+            ok(deploy(run, version, 4))
+            model.deploy(version, range(4))
+        elif verb == "canary":
+            ok(deploy(run, version, 4, f"/{instance}"))
+            model.deploy(version, [instance])
+        elif verb == "kill":
+            ok(run("job", "kill", f"{KEY}/{1 + instance % 2}"))
+            model.kill(1 + instance % 2)
+        elif verb == "revert":
+            code, _out, err = run("job", "revert", KEY)
+            assert code == (0 if model.revert() else 6), (story, err)
+        assert versions(world) == model.now, story
+        for task in world.scheduler.tasks("KILLED") if seed % 2 else ():
+            world.scheduler.forget(task)

@@ -11,6 +11,7 @@ from ...common.states import KEY, TERMINAL
 from ..clusters import clusters
 from ..exit_codes import BAD_PARAMETER, FAILED, TIMEOUT, Exit, tell, wait
 from ..job_files.packed_text import show_files
+from .awaited import check_awaited
 from .command import ACTIVE, Command, Task, group_by_instance, id_of, instance_of, is_service, last_event, moment, spans
 from .launches import Launch
 from .terminal import make_safe
@@ -31,6 +32,7 @@ def create(command: Command) -> None:
     if "cron_schedule" in loaded.data:
         raise Exit(FAILED, 'Cron jobs may only be scheduled with "aurora cron schedule" command')
     description = command.configuration(loaded)
+    check_awaited(command, loaded.data)
     call = command.hooked("create_job", "createJob", loaded)
     launch = Launch(command, range(description["instanceCount"]))
     command.api.accept(call(description=description), FAILED)

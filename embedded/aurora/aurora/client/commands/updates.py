@@ -13,11 +13,12 @@ from typing import Any
 
 from ...common.states import KEY, TERMINAL
 from ..client import words
-from ..exit_codes import BAD_PARAMETER, FAILED, UNKNOWN, Exit, tell
+from ..exit_codes import BAD_PARAMETER, FAILED, TIMEOUT, UNKNOWN, Exit, tell
 from ..job_files import same
 from ..watch_time import note_short_update
-from . import failures
-from .command import Command, Task, created, has_been, id_of, last_event, moment, parse, spans
+from . import failures, stalls
+from .awaited import check_awaited
+from .command import BRIEF, Command, Task, created, has_been, id_of, last_event, moment, parse, spans
 from .jobs import json_of
 from .terminal import make_safe
 
@@ -147,6 +148,7 @@ def key_of(command: Command) -> dict[str, Any]:
 def start(command: Command) -> None:
     loaded = command.read()
     wanted = request(command, loaded)
+    check_awaited(command, loaded.data)
     for note in note_short_update(loaded.data):
         tell(f"WARNING: {note}")
     if command.options.strict and (absent := {*(command.instances or ())} - {*command.active()}):
@@ -154,9 +156,10 @@ def start(command: Command) -> None:
     for group in show_change(command, wanted):
         print(f"update instances: {spans(members(group))}")
     key = begin(command, wanted, command.options.message, loaded)
-    if key and command.options.wait:
+    waits = command.options.wait or command.options.pending_timeout
+    if key and waits:
         follow(command, key)
-    elif command.options.wait:
+    elif waits:
         refuse_failed_version(command)
 
 
@@ -178,7 +181,7 @@ def begin(command: Command, wanted: dict[str, Any], message: str | None, loaded:
     ours = {"key": CLIENT_ID, "value": str(uuid.uuid4())}
     given = {"message": message, "instances": command.instances, "metadata": {CLIENT_ID: ours["value"]}}
     call = command.hooked("start_job_update", "startJobUpdate", loaded, **given)
-    response = call(request={**wanted, "metadata": [ours]}, message=message)
+    response = call(request={**wanted, "metadata": [*wanted.get("metadata", []), ours]}, message=message)
     result = command.api.content(response)
     if "key" not in result and response.get("responseCode") == "OK":
         # The upstream scheduler says so too while an update watches its last instances, and may still roll back.
@@ -215,19 +218,39 @@ def find_failures(command: Command, update: dict[str, Any]) -> list[Task]:
     return new + old
 
 
+def handle_pending(command: Command, key: dict[str, Any], pending: list[Task], since: dict[str, float]) -> None:
+    """Name the way out of an update that waits for an agent. After --pending-timeout, take it."""
+    update, limit = details(command, key), getattr(command.options, "pending_timeout", None)
+    status = update["update"]["summary"]["state"]["status"]
+    remedy = stalls.name_remedy(command.name, status)
+    if stalls.find_stalled(pending, update, since, BRIEF) and command.told.get(key["id"]) != remedy:
+        command.told[key["id"]] = remedy
+        tell(f"The update waits for an agent. {remedy}")
+    if limit and (stalled := stalls.find_stalled(pending, update, since, limit)):
+        why = stalls.describe_stall(command.api, stalled, limit)
+        since.clear()
+        if status == "ROLLING_FORWARD":
+            stalls.roll_back(command.api, key, why)
+        elif status == "ROLLING_BACK":
+            raise Exit(TIMEOUT, make_safe(f"Update {key['id']} is still rolling back: {why}. {remedy}"))
+
+
 def follow(command: Command, key: dict[str, Any], wanted: str = "ROLLED_FORWARD") -> None:
     """Return once the update is over, and say its states, and what keeps its tasks waiting."""
     shown, pause = None, getattr(command.options, "healthcheck_interval_seconds", None) or 1
+    pending_since: dict[str, float] = {}
     while shown not in ENDS:
         time.sleep(pause if shown else 0)
         if not (found := summaries(command, key=key)):
             raise Exit(BAD_PARAMETER, f"No update {key['id']} found.")
         if (status := found[0]["state"]["status"]) != shown:
-            shown = status
+            shown, pending_since = status, {}
             print(f"Current state {shown}", flush=True)
             if shown in PAUSED:
                 tell(f"Waiting until somebody runs `aurora update resume {command.name}` or aborts the update")
-        command.report(command.tasks(statuses=["PENDING"]))
+        command.report(pending := command.tasks(statuses=["PENDING"]))
+        if pending and shown in ("ROLLING_FORWARD", "ROLLING_BACK"):
+            handle_pending(command, key, pending, pending_since)
     if shown != wanted:
         update = details(command, key)
         failed = find_failures(command, update)

@@ -14,16 +14,18 @@ from typing import Any
 from ...common.reasons import summarize_reason, word_update_failure
 from ...common.states import TERMINAL
 from ..client import Api, words
-from ..commands.command import ACTIVE, instance_of, last_event, spans
+from ..commands import stalls
+from ..commands.command import ACTIVE, BRIEF, instance_of, last_event, spans
 from ..commands.updates import CLIENT_ID, ENDS, PAUSED
 from ..commands.updates import GOING as UPDATING
 from ..exit_codes import NETWORK, TIMEOUT, Exit
 from ..job_files import same
 from . import health
+from .order import AWAIT
 from .plan import by_job, finish, key_of, path_of, refusal, write
 
 WAITING, GOING, DONE, FAILED, LEFT_OUT = "waiting", "going", "done", "failed", "left out"
-ORDER = {"create": 1, "update": 2, "remove": 4}
+ORDER = {AWAIT: 1, "create": 1, "update": 2, "remove": 4}
 RAISE_QUOTA, GROW, LOWER_QUOTA = 0, 3, 5
 AWAY = (NETWORK, TIMEOUT)  # what a command ends with when nobody leads
 STEADY = 5  # seconds that new tasks must have run: some fail as soon as they have begun
@@ -95,6 +97,8 @@ class Carrier:
             elif step["kind"] == "cron":
                 self.api.call("scheduleCronJob", description=step["description"])
                 self.mark(name, DONE, "scheduled")
+            elif step["state"] == AWAIT:
+                self.mark(name, GOING, "still running")
             elif step["state"] == "create":
                 self.create(step)
                 self.mark(name, GOING, "created")
@@ -225,7 +229,9 @@ class Carrier:
         if ids != at.get("ids"):
             at.update(ids=ids, steady=time.time())
         count = self.steps[name]["description"]["instanceCount"]
-        missing = not tasks or (self.steps[name]["kind"] == "service" and len(tasks) < count)  # killed while pending
+        must_finish = self.steps[name].get("must_finish")
+        needs_all = must_finish or self.steps[name]["kind"] == "service"
+        missing = not tasks or (needs_all and len(tasks) < count)  # killed while pending
         if missing or (ended and len(ended) + len(settled) == len(tasks)):
             failed = sum(task["status"] != "KILLED" for task in ended.values())
             self.mark(
@@ -235,7 +241,10 @@ class Carrier:
             )
         elif len(settled) == len(tasks):
             finished = all(task["status"] == "FINISHED" for task in tasks.values())
-            if finished or time.time() - at["steady"] >= STEADY:
+            if must_finish and not finished:
+                over = sum(task["status"] == "FINISHED" for task in tasks.values())
+                self.mark(name, GOING, f"running, {over} of {count} tasks finished", count + over)
+            elif finished or time.time() - at["steady"] >= STEADY:
                 self.mark(name, DONE, "finished" if finished else f"running, {len(tasks)} of {len(tasks)}")
         else:
             self.mark(name, GOING, f"{len(settled)} of {len(tasks)} tasks running", len(settled))
@@ -270,6 +279,18 @@ class Carrier:
             self.mark(name, GOING, said, len(events) + len(details["updateEvents"]))
             if status in PAUSED:
                 self.mark(name, FAILED, f"the update is paused ({said}): resume it with `aurora update resume`")
+            else:
+                self.handle_pending(name, [*tasks.values()], details)
+
+    def handle_pending(self, name: str, tasks: list[Plain], details: Plain) -> None:
+        """Name the way out of an update that waits for an agent. After pending_timeout, take it."""
+        at, limit = self.progress[name], self.given.get("pending_timeout")
+        status, since = details["update"]["summary"]["state"]["status"], at.setdefault("pending", {})
+        remedy = stalls.name_remedy(f"{self.cluster}/{self.steps[name]['key']}", status)
+        if stalls.find_stalled(tasks, details, since, BRIEF):
+            at["said"] += f", a task is PENDING. {remedy}"
+        if limit and status == "ROLLING_FORWARD" and (stalled := stalls.find_stalled(tasks, details, since, limit)):
+            stalls.roll_back(self.api, at["update"], stalls.describe_stall(self.api, stalled, limit))
 
     def expire(self, name: str, tasks: dict[int, Plain]) -> None:
         """Give up a step in which nothing has moved for too long. What it has begun goes on in the cluster."""
@@ -278,10 +299,13 @@ class Carrier:
             return
         settings = self.steps[name].get("request", {}).get("settings", {})
         limit = self.given["timeout"] + settings.get("minWaitInInstanceRunningMs", 0) / 1000
+        limit += self.given.get("pending_timeout", 0) if "update" in at else 0
         moved = max(other["since"] for other in self.progress.values() if "since" in other)
         if time.time() - moved > limit:
             abort = f"aurora update abort {self.cluster}/{self.steps[name]['key']}"
             still = f"The update is still open: `{abort}` ends it" if "update" in at else ""
+            if self.steps[name].get("must_finish"):
+                still = "The job goes on. Run this again to keep waiting, or raise jobs_timeout"
             said = f"no progress for {limit:.0f} s ({at['said']})"
             self.mark(name, FAILED, join_reasons(said, self.reasons(name, tasks), still))
 
@@ -326,21 +350,37 @@ class Carrier:
 
     # --- the whole ---------------------------------------------------------------------------------------------------
 
+    def find_blocked(self) -> set[str]:
+        """Return the steps that wait for a job in their `after`. Leave a step out if that job cannot succeed."""
+        statuses = {step["key"]: self.progress[name]["status"] for name, step in self.steps.items()}
+        blocked = set()
+        for name in self.named(WAITING):
+            open_keys = [key for key in self.steps[name].get("after", []) if statuses[key] != DONE]
+            lost = [f"{key} did not succeed" for key in open_keys if statuses[key] in (FAILED, LEFT_OUT)]
+            if why := self.steps[name].get("obstacle") or ", ".join(lost):
+                self.mark(name, LEFT_OUT, f"unchanged, because {why}")
+                return self.find_blocked()  # other steps may wait for this step
+            if open_keys:
+                blocked.add(name)
+        return blocked
+
     def turn(self, end: float) -> bool:
         """Begin what may begin, and look at what was begun. Return whether something is left to do."""
         self.watch()
         if not self.named(GOING):
             self.watch_done()
+        blocked = self.find_blocked()
         if self.named(FAILED) and not self.given["keep_going"]:
             for name in self.named(WAITING):
                 self.mark(name, LEFT_OUT, "an earlier job failed")
-        left = self.named(WAITING) + self.named(GOING)
+        ready = [name for name in self.named(WAITING) if name not in blocked]
+        left = ready + self.named(GOING)
         if not left:
             return False
         now = min(turn_of(self.steps[name], self.progress[name]) for name in left)
         if now == ORDER["remove"] and not self.may_remove():
             return True
-        for name in self.named(WAITING):
+        for name in ready:
             rolling = self.steps[name]["state"] == "update" and self.steps[name]["kind"] == "service"
             if turn_of(self.steps[name], self.progress[name]) != now or (
                 rolling and len(self.named(GOING)) >= self.given["at_once"]
@@ -353,7 +393,7 @@ class Carrier:
 
 
 def main() -> None:
-    """Read {"keep", "id", "seconds", "at_once", "keep_going", "timeout"} from standard input, and print the progress.
+    """Read {"keep", "id", "seconds", "at_once", "keep_going", "timeout", "pending_timeout"} from standard input, and print the progress.
 
     `away` says why no scheduler could be asked, which passes when another one leads.
     """

@@ -17,12 +17,12 @@ from typing import Any, NoReturn
 from ...common.states import KEY, TERMINAL
 from ..client import Api, words
 from ..clusters import clusters
-from ..commands.command import ACTIVE, instance_of, last_event
+from ..commands.command import ACTIVE, id_of, instance_of, last_event
 from ..commands.quota import amounts
 from ..commands.updates import GOING
 from ..exit_codes import INTERRUPTED, Exit
 from ..job_files import describe, same
-from . import compare, health, quota_use, refusals
+from . import compare, health, order, quota_use, refusals
 from .scope import remove_cluster, within
 
 AT_ONCE = 8  # questions to the scheduler
@@ -69,6 +69,7 @@ class Cluster:
         self.name, self.api, self.limits = name, Api(name), refusals.DEFAULT_LIMITS | (limits or {})
         self.notes: list[str] = []
         self.quota_answers: dict[str, Plain] = {}
+        self.latest: set[str] = set()  # the id of the last task of each instance
         self.guard: Plain = {}  # what removals depend on
 
     def look(self, jobs: dict[str, Plain]) -> compare.Seen:
@@ -82,6 +83,8 @@ class Cluster:
         query = {"jobKeys": once, "statuses": ["FINISHED", "FAILED"]}
         ended = by_job(self.api.call("getTasksStatus", query=query).get("tasks", []) if once else [])
         failed = {key: {i for i, task in mine.items() if task["status"] == "FAILED"} for key, mine in ended.items()}
+        for key in jobs:
+            self.latest.update(map(id_of, (ended.get(key, {}) | tasks.get(key, {})).values()))
         troubles = self.find_troubles({key: mine for key, mine in tasks.items() if key in jobs})
         return compare.Seen(configs(tasks), configs(ended), failed, crons, self.updates(jobs), ending, troubles)
 
@@ -222,6 +225,8 @@ class Cluster:
                 why += f". jobs_only leaves out the quota in the files; jobs_only={role} with jobs_raise_quotas=true includes it"
             rows[key] = rows[key]._replace(state=compare.REFUSED, why=why)
             del steps[key]
+        after = {key: describe.list_after(job["data"]) for key, job in jobs.items()}
+        order.Order(rows, steps, wanted, seen).arrange(after, {*read["jobs"], *read.get("keys", ())})
         self.list_old_tasks(steps)
         self.guard_removals(rows, steps, wanted)
         unwanted = [key for key, row in rows.items() if "/" in key and key not in wanted and row.state != compare.LEFT]
@@ -302,8 +307,9 @@ class Cluster:
         keys = [key_of(key) for key, step in steps.items() if "description" in step and step["kind"] != "cron"]
         query = {"jobKeys": keys, "statuses": [*TERMINAL]}
         for task in self.api.call("getTasksWithoutConfigs", query=query).get("tasks", []) if keys else []:
-            assigned = task["assignedTask"]
-            steps[path_of(assigned["task"]["job"])].setdefault("old", []).append(assigned["taskId"])
+            step = steps[path_of(task["assignedTask"]["task"]["job"])]
+            if step["state"] != order.AWAIT or id_of(task) not in self.latest:
+                step.setdefault("old", []).append(id_of(task))
 
 
 def refusal(response: Plain) -> str:

@@ -23,6 +23,16 @@ def key_of(job: dict[str, Any]) -> dict[str, str]:
     return {part: job[part] for part in ("role", "environment", "name")}
 
 
+def list_after(job: dict[str, Any]) -> list[str]:
+    """Return ROLE/ENV/NAME of each job that this job waits for."""
+    keys = []
+    for name in map(str.strip, job.get("after", [])):
+        if not re.fullmatch(r"([\w.-]+/[\w.-]+/)?[\w.-]+", name, re.ASCII):
+            raise JobError(f"after: {name[:80]!r} must be the NAME or the ROLE/ENV/NAME of a job")
+        keys.append(name if "/" in name else f"{job['role']}/{job['environment']}/{name}")
+    return [*dict.fromkeys(keys)]
+
+
 def constraint(name: str, given: str) -> dict[str, Any]:
     """'a,b' means one of these, '!a' none of these, 'limit:2' at most so many tasks of the job with the same value.
 
@@ -170,6 +180,7 @@ def check_update(job: dict[str, Any]) -> None:
 
 def check(job: dict[str, Any]) -> None:
     """Raise JobError for what makes no sense in any job."""
+    list_after(job)
     if job["instances"] < 1:
         raise JobError(f"instances={job['instances']}: a job must have at least one instance")
     health = job["health_check_config"]

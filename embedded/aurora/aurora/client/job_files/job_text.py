@@ -12,7 +12,7 @@ from typing import Any
 from .stand_ins import hashed
 from .structures import STRUCTURES, structure_of
 
-NOT_THE_TASKS = ("instances", "update_config")  # changing these changes no task
+NOT_THE_TASKS = ("instances", "update_config", "after")  # changing these changes no task
 
 
 def place(table: list[str | None], name: str) -> None:
@@ -39,7 +39,7 @@ def order(names: tuple[str, ...]) -> tuple[str, ...]:
 @functools.cache
 def fields(structure: str, given: bool) -> tuple[str, ...]:
     """Return all fields of a structure in their order. One that nobody has given was made from names in the alphabet's."""
-    known = STRUCTURES[structure]
+    known = [name for name in STRUCTURES[structure] if name != "after"]  # which would change the order of the others
     made = [name for name in order(("__module__", *known)) if name != "__module__"] if given else sorted(known)
     return order(order(tuple(made)))
 
