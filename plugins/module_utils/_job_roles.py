@@ -2,7 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Compare and create the users and directories of job roles on an agent. They hold a team's data, so they are never changed or removed.
 
-`roles` is name -> uid and directories. The secrets and logins are ordinary files of the component, below DIRECTORY.
+`roles` is name -> uid, directories, and `elsewhere` with the directories of other agents.
+The secrets and logins are ordinary files of the component, below DIRECTORY.
 """
 
 from __future__ import annotations
@@ -107,6 +108,35 @@ def find_sudo_users(run: Callable[..., tuple[int, str, str]], roles: Mapping[str
                 f"aurora_cluster_job_roles.{user.pw_name}: the existing user {user.pw_name} may use sudo, so the role's jobs may be able "
                 "to act as root. Give the role another name, or remove the user's rights."
             )
+    return found
+
+
+def split_directory(entry: str) -> tuple[str, str]:
+    """Return the agent and the path of PATH or AGENT:PATH. An empty agent means all agents."""
+    agent, _colon, path = ("", "", entry) if entry.startswith("/") else entry.partition(":")
+    return agent, path
+
+
+def has_files(path: str) -> bool:
+    """A directory that cannot be read may have files."""
+    try:
+        with os.scandir(path) as entries:
+            return any(entry.name != "lost+found" for entry in entries)
+    except OSError as error:
+        return not isinstance(error, (FileNotFoundError, NotADirectoryError))
+
+
+def find_copies(roles: Mapping[str, Any]) -> list[str]:
+    """Return a warning for each directory that exists here, although it belongs on other agents."""
+    found = []
+    for name, role in roles.items():
+        for path, agents in role.get("elsewhere", {}).items():
+            if os.path.isdir(path):
+                copy = "a copy with files" if has_files(path) else "an empty copy"
+                found.append(
+                    f"job role {name}: {path} belongs on {', '.join(agents)}, but this agent has {copy}. The copy stays, and tasks "
+                    "here can use it. Move any data that you need, and delete the copy."
+                )
     return found
 
 

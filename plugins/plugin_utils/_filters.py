@@ -120,6 +120,7 @@ class FilterModule(Filters):
             "without_userinfo": _former_filters.without_userinfo,
             "_hosts_lines": entries.hosts_lines,
             "hosts_here": here.hosts_here,
+            "_agent_directories": job_roles.list_agent_directories,
             "_job_roles_for_agent": job_roles.describe_for_agent,
             "_job_roles_for_scheduler": job_roles.describe_for_scheduler,
             "local_apt_sources": local_machines.local_apt_sources,

@@ -194,3 +194,9 @@ def test_time_zone(name, hours, caplog):
         datetime.datetime.fromtimestamp(NOON, cron.find_zone(name)).utcoffset().total_seconds() == (hours or 0) * 3600
     )
     assert ("cron jobs run by GMT" in caplog.text) == (hours is None)
+
+
+def test_an_old_name_of_a_zone_needs_no_file(tmp_path, monkeypatch):
+    (tmp_path / "tzdata.zi").write_text("L Asia/Tokyo Old/Name\n")
+    monkeypatch.setattr(cron.zoneinfo, "TZPATH", [tmp_path])
+    assert str(cron.find_zone("Old/Name")) == "Asia/Tokyo"

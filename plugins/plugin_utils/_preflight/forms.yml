@@ -216,8 +216,8 @@
   is: a string (put it in quotes)
   secret: true
 - variables: ["aurora_cluster_job_roles.*.directories"]
-  value: "(/+(?!\\.\\.?(/|$))[^/\\s\"'$%\\\\\\x00]+)+/*"
-  is: an absolute path on the agents with no spaces, quotes, $, % or '..'
+  value: "([\\w.-]+:)?(/+(?!\\.\\.?(/|$))[^/\\s\"'$%\\\\\\x00]+)+/*"
+  is: an absolute path on the agents with no spaces, quotes, $, % or '..'. For one agent, write AGENT:PATH
 # Mesos passes over an action that it does not know, and everybody may do what it was to forbid.
 - variables: [mesos_master_acls]
   name: >-

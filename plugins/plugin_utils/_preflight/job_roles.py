@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from pathlib import PurePosixPath
 from typing import Any
 
-from ansible_collections.aurora.cluster.plugins.module_utils._job_roles import DIRECTORY
+from ansible_collections.aurora.cluster.plugins.module_utils._job_roles import DIRECTORY, split_directory
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import InvalidValueError, read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import effective_value
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import did_you_mean
@@ -41,16 +41,28 @@ def _find_role_problems(roles: Variables, logins: Variables) -> Iterator[str]:
         for login in role["logins"]:
             if login not in logins:
                 yield f"{ROLES}.{name}.logins: {login} is not in {LOGINS}: add the login there, or remove it here{did_you_mean(login, logins)}"
-    paths = sorted((PurePosixPath(path).parts, path) for role in roles.values() for path in role["directories"])
-    for (_parts, outer), (_more, inner) in itertools.pairwise(paths):
-        if _overlap(outer, inner):
+
+
+def _find_directory_problems(roles: Variables, agents: list[str]) -> Iterator[str]:
+    known, entries = {agent.lower() for agent in agents}, []
+    for name, role in roles.items():
+        for agent, path in map(split_directory, role["directories"]):
+            entries.append((PurePosixPath(path).parts, agent.lower(), name, path))
+            if agent and agent.lower() not in known:
+                yield (
+                    f"{ROLES}.{name}.directories: {agent} is not in the group mesos_slave: "
+                    f"use the inventory's name of the agent that has {path}{did_you_mean(agent, agents)}"
+                )
+    for (parts, agent, name, outer), (next_parts, next_agent, next_name, inner) in itertools.pairwise(sorted(entries)):
+        on_two_agents = (parts, name) == (next_parts, next_name) and agent not in ("", next_agent)
+        if _overlap(outer, inner) and not on_two_agents:
             yield f"{ROLES}: the directories {outer} and {inner} overlap: a directory can belong to only one role, and needs only one entry"
 
 
 def _find_agent_problems(roles: Variables, variables: Variables, defaults: Variables) -> Iterator[str]:
     ours = (str(effective_value(variables, defaults, "mesos_slave_work_dir")), str(PurePosixPath(DIRECTORY).parent))
     for name, role in roles.items():
-        for path, own in itertools.product(role["directories"], ours):
+        for (_agent, path), own in itertools.product(map(split_directory, role["directories"]), ours):
             if _overlap(path, own):
                 yield f"{ROLES}.{name}.directories: {path} overlaps the agent's directory {own}: choose another directory"
         for variable in DAEMON_USERS:
@@ -92,7 +104,7 @@ def check_job_roles(
                     problems.add(f"{name} differs from its value on {members[0]}: set it for the whole cluster", host)
     except InvalidValueError:
         return  # check_types and check_values report it
-    for problem in _find_role_problems(roles, logins):
+    for problem in (*_find_role_problems(roles, logins), *_find_directory_problems(roles, agents)):
         problems.add(problem)
     for host in schedulers:
         for problem in _find_scheduler_problems(roles, logins, hosts[host]):

@@ -62,19 +62,21 @@ ONLY_UPSTREAM = frozenset(
 )
 
 
-def find_embedded_problems(flag: str, variables: Mapping[str, Any]) -> Iterator[str]:
-    """Yield why the embedded scheduler would not start with a flag, if the machine is certain to get that scheduler."""
-    value = str(variables["aurora_scheduler_options"].get(flag) or "")
+def is_surely_embedded(variables: Mapping[str, Any]) -> bool:
     source = variables.get("aurora_scheduler_package_source") or variables.get("aurora_cluster_packages") or {}
-    if (
-        flag in ONLY_UPSTREAM
-        and value.lower() not in ("", "false")
-        and variables.get("aurora_scheduler_install_method", "package") == "package"
+    return (
+        variables.get("aurora_scheduler_install_method", "package") == "package"
         and not variables.get("aurora_scheduler_release")
         and "embedded" in str(variables.get("aurora_scheduler_package_version", "embedded"))
         and isinstance(source, Mapping)
         and "deb" not in source
-    ):
+    )
+
+
+def find_embedded_problems(flag: str, variables: Mapping[str, Any]) -> Iterator[str]:
+    """Yield why the embedded scheduler would not start with a flag, if the machine is certain to get that scheduler."""
+    value = str(variables["aurora_scheduler_options"].get(flag) or "")
+    if flag in ONLY_UPSTREAM and value.lower() not in ("", "false") and is_surely_embedded(variables):
         yield f"{flag!r} needs the upstream scheduler: remove the flag, or set aurora_scheduler_release"
 
 

@@ -27,6 +27,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.passed_o
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.proxies import check_proxies
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.resources import check_resources
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.time_zones import find_zone_problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.units import check_unit_options
 
 # Mesos' own name for what the role, as Aurora's documents, calls a slave.
@@ -250,6 +251,9 @@ def flag_problems(known, daemon, flag, distribution=mesos.DISTRIBUTIONS[mesos.DE
         flags = flags | distribution.more_flags
     if daemon == "aurora_scheduler" and variables:
         yield from scheduler_flags.find_embedded_problems(flag, variables)
+        if flag == "cron_timezone":
+            zone = variables["aurora_scheduler_options"].get(flag)
+            yield from find_zone_problems(zone, scheduler_flags.is_surely_embedded(variables))
         if flag in scheduler_flags.SPANS:
             yield from scheduler_flags.find_problems(flag, variables)
             return

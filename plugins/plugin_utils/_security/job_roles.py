@@ -5,10 +5,21 @@
 from __future__ import annotations
 
 import json
+import posixpath
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, TypedDict
 
-from ansible_collections.aurora.cluster.plugins.module_utils._job_roles import DIRECTORY, LOGINS, ROLES, SECRETS
+from ansible.errors import AnsibleError
+from ansible_collections.aurora.cluster.plugins.module_utils._job_roles import (
+    DIRECTORY,
+    LOGINS,
+    ROLES,
+    SECRETS,
+    split_directory,
+)
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import agent_names
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import warn
 
 Roles = Mapping[str, Mapping[str, Any]]
 SHIRO_PREFIX = "job-role-"
@@ -29,9 +40,44 @@ def _describe_file(content: str, mode: str, owner: str = "root") -> dict[str, An
     return {"content": content, "owner": owner, "group": "root", "mode": mode, "secret": mode.endswith("00")}
 
 
-def describe_for_agent(roles: Roles, logins: Mapping[str, str], secured: bool) -> dict[str, Any]:
+def _place_role(role: Mapping[str, Any], machine: str) -> dict[str, Any]:
+    """Return a role's uid, its directories on one agent, and the agents of its other directories."""
+    entries = [*map(split_directory, role["directories"])]
+    here = [path for agent, path in entries if agent.lower() in ("", machine.lower())]
+    elsewhere: dict[str, list[str]] = {}
+    for agent, path in entries:
+        if posixpath.normpath(path) not in map(posixpath.normpath, here):
+            elsewhere.setdefault(path, []).append(agent)
+    return {"uid": role["uid"], "directories": here, **({"elsewhere": elsewhere} if elsewhere else {})}
+
+
+class AgentDirectories(TypedDict):
+    machine: str
+    agent: str  # its name in Mesos
+    directories: dict[str, str]  # path -> role
+
+
+def list_agent_directories(
+    agents: list[str], machines: list[str], hostvars: Mapping[str, Any]
+) -> list[AgentDirectories]:
+    """The filter _agent_directories: return where tasks on these agents may have files. That includes copies of other agents' directories."""
+    try:
+        roles = read(hostvars[machines[0]], "aurora_cluster_job_roles") if machines else {}
+    except AnsibleError:  # a drain does not depend on the roles, or on the vault with their secrets
+        warn(
+            "Cannot read aurora_cluster_job_roles, so the drain cannot tell which tasks leave files behind. aurora.cluster.preflight shows why."
+        )
+        return []
+    paths = {split_directory(entry)[1]: name for name, role in roles.items() for entry in role["directories"]}
+    if not paths:
+        return []
+    named = zip(machines, agent_names(machines, hostvars))
+    return [{"machine": machine, "agent": agent, "directories": paths} for machine, agent in named if agent in agents]
+
+
+def describe_for_agent(roles: Roles, logins: Mapping[str, str], secured: bool, machine: str = "") -> dict[str, Any]:
     """The filter _job_roles_for_agent: return the keys job_roles, files and directories of the agent's description."""
-    public = {name: {"uid": role["uid"], "directories": role["directories"]} for name, role in roles.items()}
+    public = {name: _place_role(role, machine) for name, role in roles.items()}
     if not roles:
         return {"job_roles": {}, "files": {}, "directories": {}}
     files = {

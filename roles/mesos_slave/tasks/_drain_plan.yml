@@ -25,3 +25,6 @@
     together: "{{ __mesos_slave_together | default(false) }}"
   when: hostvars | aurora.cluster._routes(groups) | length > 0
   run_once: true
+
+- name: Name the jobs with data on the agents
+  ansible.builtin.import_tasks: _drain_data.yml

@@ -1,4 +1,10 @@
 ---
+- name: Name the jobs with data on the agents, unless a plan has done so
+  ansible.builtin.include_tasks: _drain_data.yml
+  vars:
+    __mesos_slave_together: true
+  when: __mesos_slave_policies is not defined
+
 - name: Wait until the moved instances of the routes answer
   aurora.cluster.route_info:
     routes: "{{ hostvars | aurora.cluster._routes(groups) }}"

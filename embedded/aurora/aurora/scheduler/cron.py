@@ -9,6 +9,7 @@ import logging
 import re
 import time
 import zoneinfo
+from pathlib import Path
 from typing import Any
 
 from ..common.cron import check_schedule, find_next_run, parse_schedule
@@ -44,13 +45,22 @@ def check_runs(runs: Fields, path: str) -> None:
         check(runs["waiting"], path)
 
 
+def resolve_old_name(name: str) -> str:
+    """Debian 13 has no files for old names such as US/Eastern, but tzdata.zi has their present names."""
+    for directory in map(Path, zoneinfo.TZPATH):
+        if (directory / "tzdata.zi").exists() and not (directory / name).exists():
+            link = re.search(rf"(?m)^L (\S+) {re.escape(name)}$", (directory / "tzdata.zi").read_text(encoding="utf-8"))
+            return link[1] if link else name
+    return name
+
+
 def find_zone(name: str) -> datetime.tzinfo:
     """Return the time zone of -cron_timezone. As upstream, an unknown name means GMT."""
-    if offset := re.fullmatch(r"GMT(?:([+-])([01]?\d)(?::?([0-5]\d))?)?", name, re.ASCII):  # Java's form
+    if offset := re.fullmatch(r"GMT(?:([+-])([01]?\d|2[0-3])(?::?([0-5]\d))?)?", name, re.ASCII):  # Java's form
         ahead = datetime.timedelta(hours=int(offset[2] or 0), minutes=int(offset[3] or 0))
         return datetime.timezone(-ahead if offset[1] == "-" else ahead, name)
     try:
-        return zoneinfo.ZoneInfo(name)
+        return zoneinfo.ZoneInfo(resolve_old_name(name))
     except (KeyError, OSError, ValueError):
         log.error("cron jobs run by GMT, because -cron_timezone=%s is not a time zone such as Europe/Berlin", name)
         return find_zone("GMT")

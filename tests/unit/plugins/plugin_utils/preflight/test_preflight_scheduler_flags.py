@@ -40,6 +40,10 @@ def archive(name: str) -> dict:
         (archive("aurora-scheduler-0.25.1-SNAPSHOT.tar"), TIMEOUT, ""),
         (archive("mine.tar"), {**TIMEOUT, **OLD_TIMEOUT}, ""),
         ({"install_method": "none"}, TIMEOUT, ""),
+        *(({}, {"cron_timezone": zone}, "") for zone in ("Europe/Berlin", "US/Eastern", "UTC", "GMT-3:30")),
+        *(({}, {"cron_timezone": zone}, "would run cron jobs by GMT") for zone in ("PST", "UTC+2", "europe/berlin")),
+        ({"release": "0.25.0"}, {"cron_timezone": "PST"}, ""),
+        ({"release": "0.25.0"}, {"cron_timezone": "America/New York"}, "did you mean America/New_York"),
     ],
 )
 def test_flags_follow_the_release(source, options, problem):

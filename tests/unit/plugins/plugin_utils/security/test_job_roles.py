@@ -152,3 +152,27 @@ def test_an_adopted_user_with_sudo_gets_a_warning(monkeypatch):
     monkeypatch.setattr("shutil.which", lambda name: name)
     warnings = on_agent.find_sudo_users(run, {"daemon": {}, "nobody": {}, "no-such-user": {}})
     assert [warning.partition(":")[0] for warning in warnings] == ["aurora_cluster_job_roles.daemon"]
+
+
+def test_a_directory_with_an_agent_is_created_only_there(tmp_path):
+    path = tmp_path / "a:b"
+    roles = read({ROLES: {"shop": {"uid": 2001, "directories": f"One:{path}, two:{path}"}}}, ROLES)
+    one, three = (job_roles.describe_for_agent(roles, {}, False, name)["job_roles"] for name in ("one", "three"))
+    assert (on_agent.find_new_directories(one), on_agent.find_new_directories(three)) == ({str(path): "shop"}, {})
+    assert on_agent.find_copies(three) == []
+    (path / "data").mkdir(parents=True)
+    assert on_agent.find_copies(one) == []
+    assert "belongs on One, two, but this agent has a copy with files" in on_agent.find_copies(three)[0]
+
+
+@pytest.mark.parametrize(
+    ("directories", "words"),
+    [
+        (["A:/srv/shop", "s:/srv/shop"], "s is not in the group mesos_slave"),
+        (["a:/srv/shop", "/srv/shop"], "overlap"),
+        (["a:/etc/aurora-cluster"], "overlaps the agent's directory"),
+    ],
+)
+def test_a_directory_with_an_agent_is_checked(directories, words):
+    [problem] = check(**{ROLES: {"shop": {**SHOP, "directories": directories}}})[0]
+    assert words in problem

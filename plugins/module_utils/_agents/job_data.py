@@ -1,0 +1,60 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""What a drain means for jobs with data: which jobs cannot move, and which tasks move away from files. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from typing import Any
+
+from ansible_collections.aurora.cluster.plugins.module_utils._agents.capacity import open_to_tasks
+
+Fields = Mapping[str, Any]
+
+
+def meets_constraints(agent: Fields, config: Fields) -> bool:
+    for constraint in config.get("constraints") or []:
+        if wanted := constraint["constraint"].get("value"):
+            values = str(agent.get("attributes", {}).get(constraint["name"], "")).strip("{}").split(",")
+            matches = any(value.strip() in wanted["values"] for value in values)
+            if matches == bool(wanted.get("negated")):
+                return False
+    return True
+
+
+def is_pinned(config: Fields, agents: list[Fields], leaving: Collection[str]) -> bool:
+    """Return whether a job's constraints allow only agents that are drained."""
+    if not any("value" in constraint["constraint"] for constraint in config.get("constraints") or []):
+        return False
+    allowed = {agent["hostname"] for agent in agents if meets_constraints(agent, config) and open_to_tasks(agent)}
+    return allowed <= {*leaving}
+
+
+def describe_drain(
+    name: str, leaving: Collection[str], tasks: list[Fields], agents: list[Fields], look: Fields | None
+) -> list[str]:
+    """Return the warnings for one agent. look is its result of job_directories_info, which lacks `used` if the agent did not answer."""
+    pinned, moving = set(), dict[str, list[str]]()
+    for assigned in (task["assignedTask"] for task in tasks if task["assignedTask"].get("slaveHost") == name):
+        config = assigned["task"]
+        job = "{role}/{environment}/{name}".format_map(config["job"])
+        if is_pinned(config, agents, leaving):
+            pinned.add(job)
+        # A job may be allowed on two agents that are both drained. Its task then moves to the first that returns.
+        if any(meets_constraints(agent, config) for agent in agents if agent["hostname"] != name):
+            moving.setdefault(config["job"]["role"], []).append(f"{job}/{assigned.get('instanceId', 0)}")
+    found = []
+    if pinned:
+        found.append(
+            f"These jobs are pinned to {name}. They stop, and wait until it returns: {', '.join(sorted(pinned))}."
+        )
+    if look is None:
+        return found
+    for path, role in look["item"]["directories"].items():
+        if role in moving and path in look.get("used", [path]):
+            files = "The files" if "used" in look else f"Cannot look at {name}. Any files"
+            found.append(
+                f"{files} in {name}:{path} stay behind when these tasks move: {', '.join(sorted(moving[role]))}. "
+                f'If a job uses the files, pin it with constraints={{"host": "{name}"}}.'
+            )
+    return found

@@ -1,0 +1,59 @@
+#!/usr/bin/python
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: job_directories_info
+author: The aurora.cluster authors (!UNKNOWN)
+version_added: 1.2.0
+short_description: Find the directories of job roles that have files (internal)
+description:
+  - Runs on an agent before its drain.
+options:
+  paths:
+    description: The directories. They need not exist.
+    type: list
+    elements: str
+    required: true
+extends_documentation_fragment:
+  - ansible.builtin.action_common_attributes
+attributes:
+  check_mode:
+    support: full
+  diff_mode:
+    support: none
+  platform:
+    platforms: linux
+"""
+
+EXAMPLES = r"""
+- name: Find the directories of job roles that have files
+  aurora.cluster.job_directories_info:
+    paths: [/srv/shop]
+"""
+
+RETURN = r"""
+used:
+  description: The directories that are not empty.
+  returned: success
+  type: list
+  elements: str
+"""
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
+from ansible_collections.aurora.cluster.plugins.module_utils._job_roles import has_files
+
+
+@reported
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={"paths": {"type": "list", "elements": "str", "required": True}}, supports_check_mode=True
+    )
+    module.exit_json(changed=False, used=[path for path in module.params["paths"] if has_files(path)])
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,23 @@
+---
+# Names the jobs that wait for mesos_slave_drain_agents, and the tasks that leave files on these agents.
+- name: Find the directories of job roles that have files
+  aurora.cluster.job_directories_info:
+    paths: "{{ item.directories | list }}"
+  delegate_to: "{{ item.machine }}"
+  loop: "{{ mesos_slave_drain_agents | aurora.cluster._agent_directories(groups['mesos_slave'] | default([]), hostvars) }}"
+  loop_control:
+    label: "{{ item.machine }}"
+  register: __mesos_slave_directory_looks
+  # A broken agent is a reason for a drain. The next task reports that it did not answer.
+  ignore_unreachable: true
+  ignore_errors: true
+  run_once: true
+
+- name: Warn of pinned jobs, and of files that stay behind
+  aurora.cluster.pinned_jobs_info:
+    agents: "{{ mesos_slave_drain_agents }}"
+    looks: "{{ __mesos_slave_directory_looks.results | default([]) }}"
+    members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
+    together: "{{ __mesos_slave_together | default(false) }}"
+  when: groups['aurora_scheduler'] | default([]) | length > 0
+  run_once: true

@@ -1,0 +1,40 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A drain names the jobs that wait for an agent, and the tasks that leave files there."""
+
+import pytest
+from ansible_collections.aurora.cluster.plugins.module_utils._agents.job_data import describe_drain
+
+AGENTS = [
+    {"hostname": host, "active": True, "attributes": {"host": host, "rack": rack}} for host, rack in ("ax", "bx", "cy")
+]
+LOOK = {"item": {"directories": {"/srv/shop": "shop", "/srv/blog": "blog"}}}
+
+
+def make_task(constraints):
+    listed = [
+        {"name": name, "constraint": {"value": {"negated": text[0] == "!", "values": text.lstrip("!").split(",")}}}
+        for name, text in constraints.items()
+    ]
+    config = {"job": {"role": "shop", "environment": "prod", "name": "db"}, "constraints": listed}
+    return {"assignedTask": {"slaveHost": "a", "instanceId": 0, "task": config}}
+
+
+@pytest.mark.parametrize(
+    ("constraints", "leaving", "waits", "moves"),
+    [
+        ({}, "a", False, True),
+        ({"host": "a"}, "a", True, False),
+        ({"host": "!b", "rack": "x"}, "a", True, False),
+        ({"rack": "x"}, "a", False, True),
+        ({"rack": "x"}, "ab", True, True),
+    ],
+)
+def test_a_job_waits_or_moves(constraints, leaving, waits, moves):
+    look = {**LOOK, "used": ["/srv/shop", "/srv/blog"]}
+    said = " ".join(describe_drain("a", [*leaving], [make_task(constraints)], AGENTS, look))
+    assert ("returns: shop/prod/db." in said, "move: shop/prod/db/0." in said, "blog" in said) == (waits, moves, False)
+
+
+def test_a_silent_agent_is_not_taken_for_empty():
+    assert describe_drain("a", ["a"], [make_task({})], AGENTS, {**LOOK, "used": []}) == []
+    assert "Any files in a:/srv/shop" in describe_drain("a", ["a"], [make_task({})], AGENTS, LOOK)[0]
