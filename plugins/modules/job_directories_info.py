@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: job_directories_info
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.2.0
-short_description: Find the directories of job roles that have files (internal)
+short_description: (internal) Find the directories of job roles that have files
 description:
   - Runs on an agent before its drain.
 options:

@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 module: pinned_jobs_info
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.2.0
-short_description: Warn of jobs that a drain stops, or moves away from their files (internal)
+short_description: (internal) Warn of jobs that a drain stops, or moves away from their files
 description:
   - Asks the leading scheduler and master. If they do not answer, the module warns and does not fail.
 options:

@@ -4,12 +4,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection
 from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._agents.capacity import open_to_tasks
 
-Fields = Mapping[str, Any]
+Fields = dict[str, Any]
 
 
 def meets_constraints(agent: Fields, config: Fields) -> bool:

@@ -21,7 +21,7 @@ class Order:
         self.steps.pop(key, None)
 
     def sort_jobs(self, after: dict[str, list[str]]) -> list[str]:
-        """Return the jobs that wait, each behind those that it waits for. Refuse the jobs of a circle."""
+        """Return the jobs that wait, each behind the jobs that it waits for. Refuse the jobs of a circle."""
         try:
             return [key for key in graphlib.TopologicalSorter(after).static_order() if after.get(key)]
         except graphlib.CycleError as error:
