@@ -8,7 +8,7 @@ import shlex
 from collections.abc import Mapping
 
 from ansible import constants, context
-from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.causes import Fault, Kind
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import Loss
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.resize import majority
@@ -106,9 +106,7 @@ def advise_restore(
     if not sources:
         return []
     if not all(sources.values()):
-        components = ",".join(
-            name for name in ENSEMBLES if groups.get(name) and (name != "mesos_master" or name in sources)
-        )
+        components = ",".join(sources)
         command = write_command(
             "restore", restore_from=backup, restore_components=components, aurora_cluster_confirm=cluster
         )

@@ -10,6 +10,7 @@ from ansible import context
 from ansible_collections.aurora.cluster.plugins.module_utils._look.last_error import select_error
 from ansible_collections.aurora.cluster.plugins.module_utils._look.unit import telling
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import answers, remedies
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.causes import Fault, Kind
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.status import cluster_status
 from members import GROUP, UNITS, member
 
@@ -129,3 +130,9 @@ def test_a_command_repeats_the_inventory_but_no_password(monkeypatch):
 )
 def test_the_last_error_is_the_daemons_own_since_its_start(journal, line, unreadable):
     assert select_error(telling(journal, 25), 1) == {"line": line, "unreadable": unreadable}
+
+
+def test_without_a_survivor_only_the_lost_ensemble_returns_to_the_backup():
+    faults = [Fault(host, Kind.LOST, "", "zookeeper") for host in GROUP]
+    [step] = remedies.advise_restore(faults, GROUPS, {}, "example", "/backups/last")
+    assert "-e restore_from=/backups/last -e restore_components=zookeeper -e" in step
