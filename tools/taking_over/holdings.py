@@ -4,9 +4,10 @@
 from __future__ import annotations
 
 import hashlib
+import json
 from typing import Any
 
-from taking_over.commands import Operator, ask, run_on, wait_until_right
+from taking_over.commands import Failed, Operator, ask, run_on, wait_until_right
 from taking_over.inventory import MACHINES, MASTER, TOOLS
 
 JOBS = r"""
@@ -18,6 +19,7 @@ jobs = [
   Service(name='beating', instances=BEATING, task=task('beating', 'while :; do echo $$ $(date +%s) >>beats; sleep 1; done', 0.05), **common),
   Job(name='done', task=task('done', 'true', 0.05), **common),
   Service(name='waiting', task=task('waiting', 'true', 64), **common),
+  Job(name='chatty', task=task('chatty', 'seq 5000000; sleep 10', 0.05), **common),
 ]
 """
 JOB_FILE = "/srv/jobs.aurora"
@@ -71,3 +73,21 @@ def fill_cluster(operator: Operator) -> None:
 def update_unchanged_job() -> None:
     """Update a job with the file that it came from, which is no reason to restart a task."""
     run_on(TOOLS, "aurora", "update", "start", "example/www-data/prod/beating", JOB_FILE)
+
+
+def list_running(key: str) -> set[str]:
+    found = json.loads(run_on(TOOLS, "aurora", "job", "status", "--write-json", key))
+    return {task["assignedTask"]["taskId"] for job in found for task in job["active"] if task["status"] == "RUNNING"}
+
+
+def restart_jobs(before: Seen) -> None:
+    """Give every job new tasks. Running tasks keep their executor, so only new tasks show what an upgrade has broken."""
+    for key in run_on(TOOLS, "aurora", "job", "list", "example").split():
+        running = list_running(key)
+        if running.isdisjoint(before["tasks"]):  # the job is pending, or a feature has restarted it
+            continue
+        run_on(TOOLS, "aurora", "job", "restart", "--watch-secs=5", key)
+        if len(new := list_running(key) - running) != len(running):
+            raise Failed(f"{key} had {len(running)} running tasks, and has {len(new)} new ones after a restart")
+    for name in ("done", "chatty"):  # the executors up to 1.1.0 end the second job for its output
+        run_on(TOOLS, "aurora", "job", "create", "--wait-until=FINISHED", f"example/www-data/prod/{name}", JOB_FILE)

@@ -93,6 +93,8 @@ class Takeover:
             for feature in self.features:
                 feature.check()
                 self.tell(f"still works: {feature.title}")
+            holdings.restart_jobs(before)
+            self.tell("every job runs with the new executor")
         if load.failed:
             raise Failed("\n".join([f"{len(load.failed)} requests failed:", *load.failed[:20]]))
         if pages:

@@ -1,0 +1,42 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A job that succeeded under the executor of any release does the same today, or the porting page has its remedy."""
+
+import pytest
+import yaml
+from conftest import REPO, SOURCE
+from released_tasks import CASES, PLACE, list_jobs, read_job, run_job
+
+RECORDS = {file.stem: yaml.safe_load(file.read_text()) for file in sorted(PLACE.glob("[0-9]*.yml"))}
+SUCCESSES = {
+    name: outcome
+    for record in RECORDS.values()
+    for name, outcome in record.items()
+    if outcome["done"] and outcome["state"] in ("TASK_FINISHED", "TASK_KILLED")
+}
+
+
+def list_runs():
+    for name in SUCCESSES:
+        case = CASES.get(name, {})
+        if "remedy" in case or "exception" not in case:
+            yield pytest.param(
+                name, case.get("remedy", {}), id=name, marks=[pytest.mark.slow] if case.get("slow") else []
+            )
+
+
+@pytest.mark.parametrize(("name", "remedy"), [*list_runs()])
+def test_job_does_what_it_did(config, zookeeper, name, remedy):
+    assert run_job(read_job(config, name), SOURCE, zookeeper.zk, remedy) == SUCCESSES[name]
+
+
+def test_each_job_is_recorded_and_has_once_succeeded(config):
+    assert {*RECORDS} >= {"1.0.0", "1.1.0"}
+    for record in RECORDS.values():
+        assert {*record} == {*list_jobs(config)} == {*SUCCESSES} >= {*CASES}
+
+
+def test_porting_page_lists_each_exception():
+    page = (REPO / "docs/porting.md").read_text()
+    for case in CASES.values():
+        if "remedy" in case or "exception" in case:
+            assert case["exception"] in page
