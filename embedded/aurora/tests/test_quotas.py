@@ -1,7 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Quotas of the embedded scheduler, through Aurora's calls."""
 
+from unittest import mock
+
 import pytest
+from aurora.scheduler import pages, quota
 from served import JOB, TASK, refusal
 from test_scheduler import report, value
 from test_update_calls import WEB, request, statuses
@@ -38,6 +41,16 @@ def read_use(server, pool="prodShared"):
     """(processors, memory)"""
     cpus, ram, _disk = server.result("getQuota", ownerRole="www-data")[f"{pool}Consumption"]["resources"]
     return cpus["numCpus"], ram["ramMb"]
+
+
+def test_front_page_does_not_read_all_tasks_for_each_role(server, monkeypatch):
+    ok(server.call("createJob", description=make_job(instances=3)))
+    for role in ("www-data", *"abcdefgh"):
+        ok(set_quota(server, 4, role=role))
+    monkeypatch.setattr(quota, "job_of", counter := mock.Mock(wraps=quota.job_of))
+    shown = pages.list_quotas(server.scheduler, [])
+    assert (shown["www-data"][0][1], shown["a"][0][1]) == (3, 0)
+    assert counter.call_count <= 3 * len(server.scheduler.store.tasks)
 
 
 def test_role_has_no_limit_until_it_has_a_quota(server):

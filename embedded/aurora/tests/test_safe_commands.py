@@ -29,8 +29,6 @@ def fast_clock(monkeypatch):
             for option in ("--role=", "--role= ", "--env=", "--states=", "--states=,")
         ),
         *(["prune_tasks", "example", option] for option in ("--limit=0", "--limit=-1", "--states=KILLED,RUNNING")),
-        ["query", "example", ""],
-        ["query", "example", "www-data", ""],
         ["query", "--shards=", "example"],
         ["query", "--states=", "example"],
         *([name, "example", "--filename=empty"] for name in ("host_drain", "host_activate", "sla_host_drain")),
@@ -50,6 +48,12 @@ def test_selection_of_nothing_is_refused_before_any_call(run, double, tmp_path, 
     (tmp_path / "empty").write_text("# nobody\n")
     code, out, err = run(*words)
     assert (code, out, double.asked) == (6, "", []), err
+
+
+def test_query_finds_a_job_name_in_all_roles(run, double):
+    ok(run("query", "example", "", "api"))
+    ((_name, arguments),) = double.asked
+    assert (arguments["query"].get("role"), arguments["query"]["jobName"]) == (None, "api")
 
 
 def test_pruning_without_a_match_is_not_sent(run, double):

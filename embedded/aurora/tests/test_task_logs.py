@@ -3,6 +3,9 @@
 
 import json
 import os
+import select
+import socket
+import socketserver
 import subprocess
 import threading
 from types import SimpleNamespace
@@ -110,6 +113,41 @@ def test_instances_and_processes_are_marked_and_a_silent_agent_is_named(site):
     assert (code, out, "has no process wbe; its processes: web, side" in err) == (6, "", True)
     code, out, err = site.logs("--previous")
     assert (code, out, "found no previous task. The scheduler forgets ended tasks" in err) == (6, "", True)
+
+
+def test_each_instance_takes_one_connection_and_they_are_read_side_by_side(site):
+    both, connections = threading.Barrier(2), []
+
+    class Relay(socketserver.BaseRequestHandler):
+        def handle(self):
+            connections.append(self.client_address)
+            with socket.create_connection(("127.0.0.1", site.ports["one.invalid"])) as far:
+                other, has_waited = {self.request: far, far: self.request}, False
+                while data := (source := select.select([*other], [], [])[0][0]).recv(65536):
+                    if b"/filedata/" in data and not has_waited:
+                        has_waited = True
+                        both.wait(25)
+                    other[source].sendall(data)
+
+    site.create({"name": "web", "cmdline": "seq 3"}, instances=2, service=False)
+    for _instance in range(2):
+        site.report(site.place(), "TASK_FINISHED")
+    site.observe()
+    with socketserver.ThreadingTCPServer(("127.0.0.1", 0), Relay) as relay:
+        threading.Thread(target=relay.serve_forever, daemon=True).start()
+        site.entry["observers"]["one.invalid"] = f"http://127.0.0.1:{relay.server_address[1]}"
+        code, out, _err = site.logs("--tail=1")
+        relay.shutdown()
+    assert (code, out, len(connections)) == (0, "[0] 3\n[1] 3\n", 2)
+
+
+def test_status_sends_no_control_character_to_the_terminal(site):
+    site.create({"name": "web", "cmdline": "true"})
+    with site.scheduler.changing():
+        site.scheduler.set_status(site.scheduler.tasks("PENDING")[0], "THROTTLED", "ill\x1b[2J")
+    (site.base / "clusters.json").write_text(json.dumps([site.entry]))
+    command = [site.installed / "usr/bin/aurora", "job", "status", KEY]
+    assert r"ill\x1b[2J" in subprocess.check_output(command, env=site.environment, text=True)
 
 
 def test_following_goes_on_when_old_output_is_dropped(site):

@@ -31,17 +31,27 @@ class Observer:
         return Exit(code, f"The observer of agent {self.host} ({self.url}) {text}")
 
     def send(self, path: str) -> tuple[http.client.HTTPResponse, bytes]:
+        was_open = self.connection.sock is not None
         try:
-            self.connection.connect()
-            self.connection.sock.settimeout(ANSWER)
+            if not was_open:
+                self.connection.connect()
+                self.connection.sock.settimeout(ANSWER)
             self.connection.request("GET", path, headers=self.headers)
             with self.connection.getresponse() as answer:
-                return answer, answer.read(LARGEST)
+                data = answer.read(LARGEST)
+                if not answer.isclosed():  # the unread rest would be taken for the next answer
+                    self.close()
+                return answer, data
         except (OSError, http.client.HTTPException) as error:
+            self.close()
+            if was_open and not isinstance(error, TimeoutError):  # the observer closes idle connections
+                return self.send(path)
             remedy = "Check that this computer can resolve this name and reach this port"
             raise self.fail(NETWORK, f"is not responding: {error}. {remedy}") from None
-        finally:
-            self.connection.close()
+
+    def close(self) -> None:
+        """The next request opens a new connection."""
+        self.connection.close()
 
     def log_in(self) -> None:
         if self.scheduler.startswith("https:") and not self.url.startswith("https:"):
@@ -60,6 +70,7 @@ class Observer:
         secure = self.url.replace("http:", "https:", 1)
         # The only redirect that is followed: a login must not go to another address.
         if answer.status == 307 and secure != self.url and answer.headers["Location"] == secure + path:
+            self.close()
             self.url, (self.connection, self.login) = secure, connect(secure, self.cluster)
             answer, data = self.send(path)
         if answer.status == 401 and not self.headers:

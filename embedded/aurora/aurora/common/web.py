@@ -63,10 +63,12 @@ class Handler(http.server.BaseHTTPRequestHandler):
             if problem.status == 413:
                 self.pass_over()
         except (ConnectionError, TimeoutError):
+            self.close_connection = True
             log.info("%s disconnected", self.client_address[0])
         except Exception:
             log.exception("%s %s", self.command, self.path)
             self.server.errors += 1
+            self.close_connection = True
             with contextlib.suppress(ConnectionError):  # the client may have given up meanwhile
                 self.send(500, "Internal error; see the log for details.\n")
 
@@ -74,6 +76,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
     def read(self):
         length = self.headers.get("Content-Length") or "0"
+        if length != "0" or "Transfer-Encoding" in self.headers:
+            self.close_connection = True  # an unread body must not pass for the next request
         if not re.fullmatch("[0-9]{1,9}", length) or int(length) > LIMIT:
             raise Problem(413, f"Request body too large: the limit is {LIMIT} bytes")
         return self.rfile.read(int(length))

@@ -46,10 +46,10 @@ def list_crons(scheduler: Any, where: list[str]) -> list[Fields]:
 def list_quotas(scheduler: Any, where: list[str]) -> dict[str, list[tuple[str, float, float, str]]]:
     """Return role -> (title, use, limit, unit) of each resource. An empty where means all roles."""
     found = {}
-    for role, limits in scheduler.quotas.known.items():
-        if is_within(role, where[:1]):
-            pairs = zip(quota.UNITS.items(), scheduler.quotas.count_use(role), strict=True)
-            found[role] = [(title, used, limits[name], unit) for (name, (title, unit)), used in pairs]
+    known = scheduler.quotas.known
+    for role, amounts in scheduler.quotas.count_uses(role for role in known if is_within(role, where[:1])).items():
+        pairs = zip(quota.UNITS.items(), amounts, strict=True)
+        found[role] = [(title, used, known[role][name], unit) for (name, (title, unit)), used in pairs]
     return found
 
 

@@ -22,6 +22,7 @@ Amounts = tuple[float, ...]  # in the order of UNITS
 UNITS = {"numCpus": ("CPU", "core(s)"), "ramMb": ("RAM", "MB"), "diskMb": ("Disk", "MB")}
 NOTHING: Amounts = (0.0, 0, 0)
 LIMITED = "prodShared"  # the only pool that a quota limits
+COUNTED = ("tasks", "updates", "crons")  # tables
 POOLS = (LIMITED, "prodDedicated", "nonProdShared", "nonProdDedicated")
 
 
@@ -82,9 +83,21 @@ class Quotas:
         self.store, self.known = store, store.tables["quotas"]
         self.reserved: dict[str, tuple[Config, int]] = {}  # path -> the tasks of a job that is being created
 
-    def count_use(self, role: str, pool: str = LIMITED, begun: Fields | None = None) -> Amounts:
-        """Return what a role uses of a pool; begun: with this update too."""
-        tables, own = self.store.tables, f"{role}/"
+    def count_uses(self, roles: Iterable[str]) -> dict[str, Amounts]:
+        """Return what each role uses of its quota, in one pass through the tables."""
+        shares: dict[str, Fields] = {role: {name: {} for name in COUNTED} for role in roles}
+        for name in COUNTED:
+            for key, row in self.store.tables[name].items():
+                role = job_of(row)["role"] if name == "tasks" else key.partition("/")[0]
+                if role in shares:
+                    shares[role][name][key] = row
+        return {role: self.count_use(role, share=share) for role, share in shares.items()}
+
+    def count_use(
+        self, role: str, pool: str = LIMITED, begun: Fields | None = None, share: Fields | None = None
+    ) -> Amounts:
+        """Return what a role uses of a pool; begun: with this update too; share: the role's rows of the tables."""
+        tables, own = share or self.store.tables, f"{role}/"
         updates = {path: u for path, u in tables["updates"].items() if path.startswith(own) and u["status"] in GOING}
         updates |= {path_of(begun["job"]): begun} if begun else {}
         touched = {(path, instance) for path, update in updates.items() for instance in update["instances"]}

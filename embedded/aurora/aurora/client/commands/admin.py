@@ -43,7 +43,7 @@ def filled(shown: dict[str, Any], match: re.Match[str]) -> str:
 
 
 def query(api: Api, given: Options) -> None:
-    wanted = {"role": given.role, "jobName": given.job, "statuses": states_of(given.states)}
+    wanted = {"role": given.role or None, "jobName": given.job or None, "statuses": states_of(given.states)}
     wanted["instanceIds"] = given.shards or []
     for task in api.call("getTasksStatus", query=wanted).get("tasks", []):
         assigned, job = task["assignedTask"], task["assignedTask"]["task"]["job"]
@@ -108,7 +108,7 @@ CLUSTER: dict[str, Any] = {
     "-v": {"action": "store_true"},
 }
 HOSTS = {"--hosts": {"metavar": "HOST,HOST"}, "--filename": {"metavar": "FILE"}, **CLUSTER}
-FILTERS: dict[str, Any] = {"role": {"nargs": "?", **NAME}, "job": {"nargs": "?", **NAME}}
+FILTERS: dict[str, Any] = {name: {"nargs": "?", "type": str.strip} for name in ("role", "job")}  # "" means all
 FILTERS |= {"--shards": {"metavar": "0,1", "type": numbers}, "--states": {"default": "RUNNING", **NAME}}
 FILTERS["--force"] = {"action": "store_true"}
 FORMAT = {"-l --listformat": {"dest": "format", "default": "%role%/%name%/%instanceId% %status%"}}

@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`aurora task logs`: choose the tasks, read their output from the observers, and print it safely."""
 
+import collections
 import concurrent.futures
 import functools
 import io
+import itertools
 import queue
 import sys
 import threading
@@ -32,6 +34,8 @@ from .terminal import Lines, make_safe
 from .updates import GOING, summaries
 
 PAUSE = 1.0  # seconds between two requests for news
+CONNECTIONS = 128  # that stay open; a process may have as few as 256 open files
+AHEAD = 64 * 1024  # characters of an instance that are fetched before its turn
 BRIEF = 60_000  # milliseconds: a retry that is killed this early may not have crashed yet
 CRASHES = ("FAILED", "FINISHED")  # of a service, which must not end
 MOST_ADDED = 4000  # instances that one update can add: the default of -max_tasks_per_job
@@ -134,6 +138,30 @@ class Reader:
                 self.note(f"process {name} has no file {self.job.stream}: check the destination of its Logger", True)
         self.tail = None if processes else self.tail  # a process that starts later is new as a whole
 
+    def close(self) -> None:
+        if "observer" in vars(self):
+            self.observer.close()
+
+    def read_once(self) -> Iterator[str | Exit]:
+        """Yield the present output, and then the error that has cut it short, if any."""
+        try:
+            yield from self.read(self.list_processes(), last=True)
+        except Exit as error:
+            yield "".join(lines.end() for _log, lines in self.logs.values())
+            yield error
+        finally:
+            self.close()
+
+    def read_ahead(self) -> Iterator[str | Exit]:
+        """Fetch the beginning of read_once now, and the rest when it is asked for."""
+        items, fetched, length = self.read_once(), [], 0
+        for item in items:
+            fetched.append(item)
+            length += len(str(item))
+            if length >= AHEAD:
+                break
+        return itertools.chain(fetched, items)
+
 
 class Job:
     """The tasks of the job, as the scheduler last listed them."""
@@ -142,12 +170,17 @@ class Job:
         self.command, self.options = command, command.options
         self.stream = "stderr" if self.options.stderr else "stdout"
         self.code, self.several = 0, False
-        self.note: Callable[[int, str], None] = lambda instance, text: tell(make_safe(f"Instance {instance}: {text}"))
+        self.note: Callable[[int, str], None] = self.print_note
+        self.noting = threading.Lock()
         self.update = self.fetch_update() if self.options.follow else []
         if self.options.previous:
             self.keep(self.fetch_previous())
         else:
             self.keep(self.fetch_all() if self.options.follow else self.fetch_newest())
+
+    def print_note(self, instance: int, text: str) -> None:
+        with self.noting:
+            tell(make_safe(f"Instance {instance}: {text}"))
 
     def keep(self, tasks: list[Task]) -> None:
         self.tasks = {id_of(task): task for task in sorted(tasks, key=created)}
@@ -263,13 +296,15 @@ class Job:
         readers = [Reader(self, task, self.options.tail) for task in chosen.values() if task]
         pool = concurrent.futures.ThreadPoolExecutor(16)  # so that the time-outs of silent agents do not add up
         try:
-            for reader, processes in [(reader, pool.submit(reader.list_processes)) for reader in readers]:
-                try:
-                    for text in reader.read(processes.result(), last=True):
-                        print(text, end="", flush=True)
-                except Exit as error:
-                    print(*(lines.end() for _log, lines in reader.logs.values()), sep="", end="", flush=True)
-                    self.fail(instance_of(reader.task), error)
+            requests = (pool.submit(reader.read_ahead) for reader in readers)
+            begun = collections.deque(itertools.islice(requests, CONNECTIONS))
+            for reader in readers:
+                for item in begun.popleft().result():
+                    if isinstance(item, Exit):
+                        self.fail(instance_of(reader.task), item)
+                    else:
+                        print(item, end="", flush=True)
+                begun.extend(itertools.islice(requests, 1))
         finally:
             pool.shutdown(wait=False, cancel_futures=True)
 
@@ -326,7 +361,10 @@ class Follower:
                 silent = True
             if last:
                 break
+            if len(self.instances) > CONNECTIONS:
+                reader.close()
             time.sleep(PAUSE)
+        reader.close()
         self.show("".join(lines.end() for _log, lines in reader.logs.values()))
         if now and last and not was_over:
             reader.note(f"task {id_of(now)} is {describe(now)}")

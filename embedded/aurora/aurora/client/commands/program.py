@@ -17,11 +17,13 @@ from ... import VERSION
 from ...common import shell
 from ..exit_codes import BAD_COMMAND, BAD_PARAMETER, INTERRUPTED, UNKNOWN, Exit
 from . import completion
+from .terminal import make_safe
 
 Commands = dict[str, tuple[Callable[[argparse.Namespace], object], dict[str, Any]]]
 COMPLETION = {"help": "Print the script for Bash completion.", "more": 'For ~/.bashrc: eval "$(aurora completion)"'}
 WIDTH = 100
 ENDLESS = ("logs",)  # commands that only print, and end when nobody reads any more
+VERBATIM = ("run", "diff")  # commands that pass on the output of a program that the user chose
 
 
 def discard(stream: TextIO) -> None:
@@ -32,15 +34,15 @@ def discard(stream: TextIO) -> None:
 class Output:
     """A stream that outlives its reader, so that `| head` neither stops a change halfway nor hides its exit code."""
 
-    def __init__(self, stream: TextIO) -> None:
-        self.stream = stream
+    def __init__(self, stream: TextIO, verbatim: bool) -> None:
+        self.stream, self.verbatim = stream, verbatim
 
     def __getattr__(self, name: str) -> Any:
         return getattr(self.stream, name)
 
     def write(self, text: str) -> int:
         try:
-            self.stream.write(text)
+            self.stream.write(text if self.verbatim else make_safe(text))  # a status may quote a task
         except BrokenPipeError:
             discard(self.stream)
         return len(text)
@@ -52,11 +54,11 @@ class Output:
             discard(self.stream)
 
 
-def outlive_readers(stack: contextlib.ExitStack) -> None:
+def outlive_readers(stack: contextlib.ExitStack, verbatim: bool) -> None:
     if sys.stdout:  # None if the shell has closed it
-        stack.enter_context(contextlib.redirect_stdout(Output(sys.stdout)))
+        stack.enter_context(contextlib.redirect_stdout(Output(sys.stdout, verbatim)))
     if sys.stderr:
-        stack.enter_context(contextlib.redirect_stderr(Output(sys.stderr)))
+        stack.enter_context(contextlib.redirect_stderr(Output(sys.stderr, verbatim)))
 
 
 def selection(text: str) -> str:
@@ -137,7 +139,7 @@ def run(prog: str, commands: Commands, read: Callable[[list[str]], list[str]] = 
         try:
             options = parser.parse_args(read([*words[1:], "--help"] if words[:1] == ["help"] else words))
             if not (only_prints := options.verb in ENDLESS):
-                outlive_readers(output)
+                outlive_readers(output, options.verb in VERBATIM)
             options.run(options)
         finally:
             print(end="", flush=True)
