@@ -66,7 +66,8 @@ def test_the_machines_are_kept_apart_and_share_a_private_network(cloud):
     (group,) = cloud.list_anti_affinity_groups()["anti-affinity-groups"]
     assert {row["id"] for row in cloud.get_anti_affinity_group(id=group["id"])["instances"]} == ids
     networks = {row["name"]: row for row in cloud.list_private_networks()["private-networks"]}
-    assert {lease["instance-id"] for lease in networks["backend"]["leases"]} == ids
+    leases = cloud.get_private_network(id=networks["backend"]["id"])["leases"]
+    assert {lease["instance-id"] for lease in leases} == ids
 
 
 def test_the_inventory_is_what_exoscale_has(cloud):

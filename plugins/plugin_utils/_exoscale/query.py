@@ -70,8 +70,7 @@ def _spell_out(extras, zone, machines):
     _fill(machines, "template", "default-user", lambda ident: extras.ask("get-template", zone, id=ident))
     _fill(machines, "instance-type", "family", lambda ident: extras.ask("get-instance-type", zone, id=ident))
     if any(rows(row.get("private-networks")) for row in machines):
-        listed = extras.ask("list-private-networks", zone).get("private-networks")
-        networks = {text(network.get("id")): network for network in rows(listed)}
+        networks = _read_networks(extras, zone, machines)
         for row in machines:
             row["private-networks"] = [
                 {**card, **_lease(networks.get(text(card.get("id"))), row)}
@@ -83,6 +82,17 @@ def _spell_out(extras, zone, machines):
         names = {text(group.get("id")): group.get("name") for group in rows(listed)}
         for group in unnamed:
             group["name"] = names.get(text(group.get("id")))
+
+
+def _read_networks(extras: Extras, zone: str, machines: list[dict]) -> dict[str, dict]:
+    """Return the machines' private networks by id. Exoscale's own tool asks for each one, because a listing may lack the leases."""
+    ids = {text(card.get("id")) for row in machines for card in rows(row.get("private-networks"))} - {None}
+    networks = {ident: extras.ask("get-private-network", zone, id=ident) for ident in sorted(ids)}
+    if "get-private-network" in extras.refused:
+        # A key's role may permit only the listing.
+        listed = extras.ask("list-private-networks", zone).get("private-networks")
+        return {text(network.get("id")): network for network in rows(listed)}
+    return networks
 
 
 def _fill(machines, field, telling, ask):
@@ -100,7 +110,7 @@ def _fill(machines, field, telling, ask):
 
 def _lease(network, row):
     """Return the name of a private network, and the address that it leases to the instance."""
-    if network is None:
+    if not network:
         return {}
     leased = [lease.get("ip") for lease in rows(network.get("leases")) if lease.get("instance-id") == row.get("id")]
     return {"name": network.get("name"), "ip": next(iter(leased), None)}

@@ -249,7 +249,15 @@ def remove_protection(call: Call) -> dict:
 
 @handler("list-private-networks")
 def list_networks(call: Call) -> dict:
-    return {"private-networks": [public(row) for row in call.rows("private-network")]}
+    networks = [public(row) for row in call.rows("private-network")]
+    for network in networks:
+        network.pop("leases", None)
+    return {"private-networks": networks}
+
+
+@handler("get-private-network")
+def get_network(call: Call) -> dict:
+    return public(call.row("private-network"))
 
 
 @handler("attach-instance-to-private-network")

@@ -140,11 +140,9 @@ def test_a_private_network_leases_addresses_and_takes_them_back(double, client):
     row = double.add_instance("web")
     network = double.cloud.by_name("private-network", "backend")["id"]
     done(client, client.attach_instance_to_private_network(id=network, instance={"id": row["id"]}))
-    assert client.list_private_networks()["private-networks"][0]["leases"] == [
-        {"ip": "10.42.0.10", "instance-id": row["id"]}
-    ]
+    assert client.get_private_network(id=network)["leases"] == [{"ip": "10.42.0.10", "instance-id": row["id"]}]
     done(client, client.delete_instance(id=row["id"]))
-    assert client.list_private_networks()["private-networks"][0]["leases"] == []
+    assert client.get_private_network(id=network)["leases"] == []
 
 
 def test_zones_have_instances_of_their_own_and_share_groups(double, client):

@@ -105,7 +105,8 @@ def test_a_template_that_is_gone_leaves_the_machine(read, double):
     [
         ["get-template"],
         ["get-instance-type"],
-        ["list-private-networks"],
+        ["get-private-network"],
+        ["get-private-network", "list-private-networks"],
         ["list-security-groups"],
         ["get-template", "list-security-groups"],
     ],
