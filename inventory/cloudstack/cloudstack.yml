@@ -4,6 +4,8 @@ plugin: aurora.cluster.cloudstack
 endpoint: "{{ instances_cloudstack_endpoint }}"
 key: "{{ instances_cloudstack_key }}"
 secret: "{{ instances_cloudstack_secret }}"
+# Only this project, or else the key's own account. Other owners may have a cluster of the same name.
+owner: "{{ instances_cloudstack_project | default('') }}"
 tags:
   aurora_cluster: "{{ instances_cloudstack_cluster }}"
 # A member that is stopped, or on its way to another host, is still a member.

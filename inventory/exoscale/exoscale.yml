@@ -8,5 +8,5 @@ tags:
   aurora_cluster: "{{ instances_exoscale_cluster }}"
 # A member that is stopped is still a member.
 states: [running, starting, stopping, stopped, migrating]
-# All zones are asked. Naming those of your machines here, and as instances_exoscale_zones, makes it quicker.
-# zones: [ch-gva-2]
+# The zones that provision and destroy search: all, unless this variable names some.
+zones: "{{ instances_exoscale_zones | default([]) }}"

@@ -2,5 +2,37 @@
 - name: A cloud
   ansible.builtin.import_playbook: double.yml
 
-- name: Machines in it
-  ansible.builtin.import_playbook: ../../playbooks/provision.yml
+- name: Another cluster of the same name, and a first attempt that fails
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  vars:
+    ansible_python_interpreter: "{{ ansible_playbook_python }}"
+  tasks:
+    # In this zone, the double puts no real machines behind its instances. A play that took them in would fail.
+    - name: Create the cluster of another project
+      aurora.cluster.cloudstack_instances:
+        endpoint: "{{ instances_cloudstack_endpoint }}"
+        key: "{{ instances_cloudstack_key }}"
+        secret: "{{ instances_cloudstack_secret }}"
+        project: green
+        cluster: "{{ instances_cloudstack_cluster }}"
+        key_pair:
+          name: aurora-cluster-{{ instances_cloudstack_cluster }}
+          public_key_file: "{{ instances_cloudstack_public_key_file }}"
+        machines:
+          - {name: control, groups: [zookeeper, mesos_master], zone: advanced-sg, offering: Medium, template: Debian 13}
+          - {name: agent, groups: [mesos_slave], zone: advanced-sg, offering: Medium, template: Debian 13}
+
+    - name: Keep what the cloud has now, for the tests
+      ansible.builtin.copy:
+        src: "{{ double_directory }}/state.json"
+        dest: "{{ double_directory }}/state-before.json"
+        mode: "0600"
+
+    - name: Ask for an agent that no host can hold
+      ansible.builtin.command:
+        argv: [ansible-playbook, -i, "{{ playbook_dir }}/inventory", aurora.cluster.provision, -e, agent_offering=Huge]
+      register: __attempt
+      changed_when: true
+      failed_when: __attempt.rc == 0 or 'insufficient capacity' not in __attempt.stdout

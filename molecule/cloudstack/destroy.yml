@@ -19,11 +19,12 @@
         src: "{{ double_directory }}/state.json"
       register: __state
 
-    - name: Stop here if the user would go on paying for anything
+    - name: Stop here if the user would go on paying for anything that a user can remove
       ansible.builtin.assert:
         that:
-          - rows.machine | default([]) | length == 0
-          - rows.keypair | default([]) | length == 0
+          - rows.machine | default([]) | rejectattr('project', 'defined') | rejectattr('state', 'eq', 'Destroyed') | length == 0
+          - rows.instancegroup | default([]) | rejectattr('project', 'defined') | length == 0
+          - rows.keypair | default([]) | rejectattr('project', 'defined') | length == 0
           - rows.publicipaddress | default([]) | length == 0
           - rows.portforwardingrule | default([]) | length == 0
           - rows.firewallrule | default([]) | length == 0

@@ -14,7 +14,7 @@ description:
   - Lists every machine the API key can see, and adds each machine to the groups named in its O(role_tag) tag. A cloud with
     tagged machines needs no other inventory.
   - The name of the configuration file must be C(cloudstack.yml) or end in C(.cloudstack.yml). The C(.yaml) extension is also accepted.
-  - The connection options and O(tags) may be templates. They can use extra variables and the variables in C(group_vars/all)
+  - The connection options, O(owner) and O(tags) may be templates. They can use extra variables and the variables in C(group_vars/all)
     next to the file, so the key and secret only need to be defined once.
   - A machine with invalid data causes a warning and does not affect the other machines. Values from the cloud are never
     treated as templates.
@@ -44,6 +44,13 @@ options:
     type: list
     elements: str
     default: []
+  owner:
+    description:
+      - Selects the machines of one owner, exactly as M(aurora.cluster.cloudstack_instances) does with this value as its C(project).
+      - The value is the name or ID of a project. An empty string stands for the API key's own account, also for an administrator.
+      - Cannot be combined with O(projects), O(domain) or O(account).
+    type: str
+    version_added: 1.2.0
   projects:
     description:
       - Project names or IDs. Machines outside these projects are excluded.
@@ -128,6 +135,7 @@ plugin: aurora.cluster.cloudstack
 endpoint: "{{ instances_cloudstack_endpoint }}"
 key: "{{ instances_cloudstack_key }}"
 secret: "{{ instances_cloudstack_secret }}"
+owner: "{{ instances_cloudstack_project | default('') }}"
 tags:
   aurora_cluster: "{{ instances_cloudstack_cluster }}"
 
@@ -179,6 +187,8 @@ class InventoryModule(CloudInventory):
         self.wanted["forwards"] = any(str(one).startswith("port_forward") for one in preferences)
         # Projects that nobody asked for are left out where a cloud has none.
         self.wanted["projects_given"] = self.get_option_and_origin("projects")[1] != "default"
+        if (owner := self.get_option("owner")) is not None:
+            self.wanted["owner"] = str(self.filled("owner", owner) or "")
         self._query = Query(**self.wanted)
         check(self._query)
 

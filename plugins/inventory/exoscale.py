@@ -35,9 +35,8 @@ options:
     choices: [aurora.cluster.exoscale]
   zones:
     description:
-      - Names of the zones to query. An empty list selects all zones.
-    type: list
-    elements: str
+      - Names of the zones to query. An empty list selects all zones. The list may be a template.
+    type: raw
     default: []
   states:
     description:
@@ -132,6 +131,11 @@ class InventoryModule(CloudInventory):
     QUERY = ("zones", "tags", "states")
     ADDRESSES = ("public", "private", "network", "ipv6")
     NAMES = ("name", "id", "tag")
+
+    def check(self) -> None:
+        zones = self.filled("zones", self.wanted["zones"]) or []
+        names = zones if isinstance(zones, list) else str(zones).split(",")
+        self.wanted["zones"] = [str(name).strip() for name in names]
 
     def connection(self):
         self._connection = self.given(ARGUMENT_SPEC)

@@ -16,7 +16,7 @@ description:
     its deployment has begun. No other machine is ever changed or removed.
   - Names are looked up and checked before anything is changed, and all problems are reported together.
   - If the deployment of one machine fails, the others continue. The module then fails and names the machine and the reason; the next
-    run deploys what is missing. Anything left behind by a failed deployment is removed immediately.
+    run deploys what is missing. A new machine that fails to start is destroyed immediately.
   - Existing machines are only destroyed with O(purge) or O(state=absent). If a machine is in an unusable state,
     the module reports it and fails without changing anything.
   - Zone, offering, template, networks and groups of an existing machine are not changed. The module warns if they differ.
@@ -174,8 +174,9 @@ options:
     type: str
   expunge:
     description:
-      - Expunge machines when they are destroyed, so that their names and disks are free immediately. If the account has no permission to expunge,
-        they are only destroyed, with a warning.
+      - Expunge machines when they are destroyed, so that their disks are free immediately.
+      - With V(false), or if the account has no permission to expunge, a machine is renamed to C(gone-ID-NAME) and destroyed. Its name and its
+        forwarded ports are free immediately. A warning names the disks that stay.
     type: bool
     default: true
 attributes:

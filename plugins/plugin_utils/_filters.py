@@ -57,6 +57,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import (
     cluster_problems,
     machine_problems,
     option_problems,
+    owners,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles import (
     component,
@@ -178,6 +179,7 @@ class FilterModule(Filters):
             "_machines_without_address": machine_problems.machines_without_address,
             "_match_names": reader.match_names,
             "_option_problems": option_problems.find_option_problems,
+            "_owner_problems": owners.find_owner_problems,
             "_select_hosts": reader.select_hosts,
             "_read": reader.read_in_template,
             "_alertmanager_settings": receivers.alertmanager_settings,

@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import functools
 import json
 import os
 import socket
@@ -35,9 +36,22 @@ def rows(cloud):
     return {row["name"]: row for row in cloud.listVirtualMachines(fetch_list=True)}
 
 
+@functools.cache
 def inventory(*arguments):
+    """The inventory of the first machines. Each reading starts Ansible."""
     command = ["ansible-inventory", "--inventory", SCENARIO / "inventory", *arguments]
     return subprocess.run(command, cwd=ROOT, env=ENVIRONMENT, check=True, capture_output=True, text=True).stdout
+
+
+def play(playbook, *arguments):
+    command = ["ansible-playbook", "--inventory", SCENARIO / "inventory", f"aurora.cluster.{playbook}", *arguments]
+    done = subprocess.run(command, cwd=ROOT, env=ENVIRONMENT, check=False, capture_output=True, text=True)
+    assert done.returncode == 0, done.stdout + done.stderr
+    return " ".join((done.stdout + done.stderr).split())
+
+
+def forwarded_ports(cloud):
+    return {rule["virtualmachinename"]: rule["publicport"] for rule in cloud.listPortForwardingRules(fetch_list=True)}
 
 
 def ssh(name):
@@ -89,6 +103,7 @@ def test_the_network_lets_machines_out(cloud):
 
 def test_the_inventory_is_what_the_cloud_has(cloud):
     listed = json.loads(inventory("--list"))
+    assert sorted(listed["cloudstack"]["hosts"]) == sorted(MACHINES)
     for name, groups in MACHINES.items():
         host = json.loads(inventory("--host", name))
         assert host["cluster_address"] == rows(cloud)[name]["nic"][0]["ipaddress"]
@@ -122,9 +137,7 @@ def test_a_machine_that_was_stopped_is_started_again(cloud):
     agent = rows(cloud)["agent"]
     cloud.stopVirtualMachine(id=agent["id"], fetch_result=True)
     assert rows(cloud)["agent"]["state"] == "Stopped"
-    command = ["ansible-playbook", "--inventory", SCENARIO / "inventory", ROOT / "playbooks/provision.yml"]
-    done = subprocess.run(command, cwd=ROOT, env=ENVIRONMENT, check=False, capture_output=True, text=True)
-    assert done.returncode == 0, done.stdout + done.stderr
+    play("provision")
     assert rows(cloud)["agent"]["state"] == "Running"
     assert rows(cloud)["agent"]["id"] == agent["id"]
     # It is the same machine, with its disk, and its agent registers again.
@@ -133,3 +146,36 @@ def test_a_machine_that_was_stopped_is_started_again(cloud):
     while not [row for row in get(f"http://{control}:5050/slaves")["slaves"] if row["active"]]:
         assert time.monotonic() < deadline, "the agent did not come back"
         time.sleep(1)
+
+
+def test_a_new_agent_takes_the_place_and_the_port_of_the_old_one(cloud):
+    ports = forwarded_ports(cloud)
+    ports["agent2"] = ports.pop("agent")
+    play("provision", "-e", "agent_name=agent2", "-e", "instances_cloudstack_purge=true")
+    assert forwarded_ports(cloud) == ports
+    assert rows(cloud).keys() == ports.keys()
+    play("site", "--limit", "agent2")
+    control = rows(cloud)["control"]["nic"][0]["ipaddress"]
+    assert "agent2" in [row["hostname"] for row in get(f"http://{control}:5050/slaves")["slaves"] if row["active"]]
+
+
+def test_the_machines_are_destroyed_and_created_again_at_once(cloud):
+    said = play("destroy", "-e", "instances_cloudstack_confirm=mol-cloudstack")
+    assert (rows(cloud), forwarded_ports(cloud), cloud.listInstanceGroups(fetch_list=True)) == ({}, {}, [])
+    # Nothing was expunged: three machines, the agent that never started, and the replaced one.
+    disks = [disk["name"] for disk in cloud.listVolumes(fetch_list=True)]
+    assert len(disks) == 5
+    assert [disk for disk in disks if disk not in said] == []
+    play("provision")
+    assert {name: row["state"] for name, row in rows(cloud).items()} == dict.fromkeys(MACHINES, "Running")
+    assert forwarded_ports(cloud) == {"control": "2201", "agent": "2202", "scheduler": "2203"}
+
+
+def test_the_cluster_of_the_other_project_was_never_touched():
+    def read_project(file):
+        kinds = json.loads((DOUBLE / file).read_text())["rows"]
+        return [row for kind in sorted(kinds) for row in kinds[kind] if row.get("project") == "green"]
+
+    before = read_project("state-before.json")
+    assert [row["name"] for row in before if row.get("state") == "Running"] == ["control", "agent"]
+    assert read_project("state.json") == before

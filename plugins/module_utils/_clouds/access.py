@@ -230,6 +230,10 @@ class SecurityGroup(Removable):
     def hidden(self):
         return []
 
+    def is_held(self, going: list) -> bool:
+        """Whether destroyed machines keep the group, once the machines `going` are destroyed too."""
+        return any(self.has_member(machine) for machine in self.hidden())
+
     @property
     def ours(self):
         return self.row is not None and self.row.get("description") == self.description
@@ -302,7 +306,7 @@ class SecurityGroup(Removable):
         members = [machine for machine in staying if self.has_member(machine)]
         if self.is_used([machine for machine in members if machine.state != GONE]):
             return None
-        if members or any(self.has_member(machine) for machine in self.hidden()):
+        if members or self.is_held(going):
             self.warnings.append(f"Keeping security group {self.name}. {self.held}")
             return None
         return sorted(map(rule_text, self.there()))

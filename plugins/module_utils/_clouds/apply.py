@@ -9,7 +9,7 @@ import time
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.client import Job
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.errors import CloudError
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.plan import is_leaving, is_ours
-from ansible_collections.aurora.cluster.plugins.module_utils._clouds.provider import FAILED, MOVING
+from ansible_collections.aurora.cluster.plugins.module_utils._clouds.provider import MOVING
 
 PROGRESS_INTERVAL = 30
 
@@ -98,7 +98,7 @@ class Apply:
     def _tidy(self):
         """Remove what is left of machines that this very run failed to make, so that the next one can make them.
 
-        Never one that was there before, nor one that the cloud does not call failed: it may have run, and hold data.
+        Never a machine that was there before, nor one in another state than a failure leaves: it may have run, and hold data.
         """
         if not self._failures or not self._client.left():
             return
@@ -109,7 +109,7 @@ class Apply:
             return
         for step, ident in self._failures:
             machine = machines.get(ident)
-            if machine and machine.state == FAILED and ident not in self._there:
+            if machine and machine.state in self._provider.failed_states and ident not in self._there:
                 self._start(step, "tidied", self._provider.destroy, machine)
         self._wait()
 

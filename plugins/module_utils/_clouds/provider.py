@@ -93,7 +93,8 @@ class Part:
     """Something of a cluster besides its machines: a key pair, a group, an address.
 
     Called in this order: `check`, before anything is changed; `change`; then, unless in check mode, `prepare` before
-    machines are deployed and `finish` once they run. When the cluster goes: `removal`, then `remove` after the machines.
+    machines are deployed and `finish` once they run. When the cluster goes: `removal`, then `detach` before the machines
+    and `remove` after them.
     A part may append to `warnings` at any time. With `per_machine`, `removal` is called also when only some machines go.
     """
 
@@ -121,6 +122,9 @@ class Part:
     def removal(self, going, staying, whole=True):
         """What there is, for the difference, if it is to be removed with the machines `going`; else None, and perhaps
         a warning that says why. `staying` are all other machines. `whole`: nothing of the cluster shall stay."""
+
+    def detach(self) -> None:
+        """Remove what is found only through the machines that go. Without them, the next run could not finish that."""
 
     def remove(self):
         """Remove it. False if it turned out to stay, with a warning."""
@@ -168,6 +172,8 @@ class Provider:
     """
 
     tags_with_deployment = False
+    # The states in which a failed deployment leaves a machine that never ran.
+    failed_states: tuple = (FAILED,)
 
     def __init__(self, module, on_progress):
         """`on_progress` is for client.wait."""
@@ -219,6 +225,12 @@ class Provider:
     def destroy(self, machine):
         """Destroy a machine with its disk; a Job."""
         raise NotImplementedError
+
+    def look_for_remains(self, going: list[Machine], whole: bool) -> None:
+        """Called before the machines `going` are destroyed, and in check mode. `whole`: all of the cluster goes."""
+
+    def warn_of_remains(self) -> None:
+        """At the end of a run, append to `warnings` what stays of destroyed machines."""
 
     def tag(self, machine_id, remove, add):
         """Change tags of a machine, both maps; a list of Jobs. Tags that are in neither stay."""

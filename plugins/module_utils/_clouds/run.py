@@ -11,12 +11,14 @@ from ansible_collections.aurora.cluster.plugins.module_utils._clouds.apply impor
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.arguments import InstancesModule
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.errors import CloudError, Problems
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.plan import (
+    Plan,
     difference,
     is_leaving,
     is_ours,
     make_plan,
     make_removal,
 )
+from ansible_collections.aurora.cluster.plugins.module_utils._clouds.provider import Machine, Part
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.wishes import wish_problems
 
 OUTCOMES = {"deployed": "deploy", "started": "start", "destroyed": "destroy"}
@@ -43,6 +45,8 @@ class Run:
         # Machines that did not come to rest in time, and the ids of all that there were.
         self.stuck = []
         self.there = set()
+        # Why parts could not be detached from the machines that go.
+        self.undetached = {}
 
     def run(self):
         problems = wish_problems(self.params, self.provider.missing)
@@ -82,12 +86,16 @@ class Run:
         plan.problems += self.provider.obstacles(plan.steps, machines)
         if plan.problems:
             raise Problems(plan.problems)
+        removed = self.plan_removal(plan, machines, whole=False) if purge else []
         self.tell_warnings()
         for part in self.provider.parts:
             if change := part.change(plan):
+                if part in removed:
+                    self.note(f"{part.label} of purged machines", self.before[part.label], "absent")
                 self.note(part.label, *change)
         self.note_machines(plan)
         self.report_check(plan)
+        self.detach(removed)
         for part in self.provider.parts:
             part.prepare()
         self.finish(plan, self.provider.parts)
@@ -100,18 +108,33 @@ class Run:
         if plan.problems:
             raise Problems(plan.problems)
         self.note_machines(plan)
+        removed = self.plan_removal(plan, machines, whole=names is None)
+        self.tell_warnings()
+        self.report_check(plan)
+        self.detach(removed)
+        self.finish(plan, removed=removed)
+
+    def plan_removal(self, plan: Plan, machines: list[Machine], whole: bool) -> list[Part]:
+        """Return the parts that lose something with the machines that the plan destroys, and note the difference."""
         parts = []
-        going = [step.machine for step in plan.steps]
+        going = [step.machine for step in plan.steps if step.action == "destroy"]
         staying = [machine for machine in machines if machine not in going]
         for part in self.provider.parts:
-            if names is None or part.per_machine:
-                before = part.removal(going, staying, names is None)
+            if whole or part.per_machine:
+                before = part.removal(going, staying, whole)
                 if before is not None:
                     self.note(part.label, before, "absent")
                     parts.append(part)
-        self.tell_warnings()
-        self.report_check(plan)
-        self.finish(plan, removed=parts)
+        self.provider.look_for_remains(going, whole)
+        return parts
+
+    def detach(self, parts: list[Part]) -> None:
+        """A refusal keeps no machine from going, because machines cost money."""
+        for part in parts:
+            try:
+                part.detach()
+            except CloudError as error:
+                self.undetached[part.label] = str(error)
 
     def machines(self, names):
         """The cloud's machines. An earlier run's jobs are waited for, unless nothing is to be changed anyway."""
@@ -153,6 +176,8 @@ class Run:
         """In check mode, tell what would happen and end."""
         if not self.module.check_mode:
             return
+        self.provider.warn_of_remains()
+        self.tell_warnings()
         outcomes = {
             outcome: sorted(step.name for step in plan.steps if step.action == action)
             for outcome, action in OUTCOMES.items()
@@ -199,6 +224,9 @@ class Run:
             if stays:
                 for side in (self.before, self.after):
                     del side[part.label]
+        for label, reason in self.undetached.items():
+            failed.setdefault(label, []).append(reason)
+        self.provider.warn_of_remains()
         self.tell_warnings()
         outcomes = {outcome: sorted(apply.done.get(outcome, [])) for outcome in OUTCOMES}
         reports = sorted((self.report(machine) for machine in ours), key=lambda report: str(report["name"]))

@@ -69,6 +69,16 @@ class SecurityGroup(access.SecurityGroup):
         account = text(self.row.get("account"))
         return [(rule_of(row, account), text(row.get("ruleid"))) for row in rows(self.row.get("ingressrule"))]
 
+    def expunges(self) -> bool:
+        """Whether the machines that go are expunged. The provider replaces this."""
+        return True
+
+    def is_held(self, going: list) -> bool:
+        """The group lists its destroyed machines too, which users see nowhere else."""
+        listed = self.row.get("virtualmachineids")
+        members = set(map(str, listed)) if isinstance(listed, list) else set()
+        return bool(members - {machine.id for machine in going if self.expunges()} or super().is_held(going))
+
     def has_member(self, machine):
         """By id; an entry that has none is told by its name."""
         groups = rows(machine.row.get("securitygroup"))

@@ -10,7 +10,8 @@ from __future__ import annotations
 
 import time
 import traceback
-from functools import partial
+from collections.abc import Callable
+from functools import cached_property, partial
 
 from ansible.module_utils.basic import missing_required_lib
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds import client, network
@@ -72,9 +73,13 @@ def from_options(options, log=None, seconds=None, warn=None, strict=False):
 
 
 class Job(client.Job):
-    """`otherwise(error)`, if given, may start a command that failed in another way, and returns that Job or None."""
+    """A job may continue as another one. Both functions start that Job and return it, or return None.
 
-    otherwise = None
+    `otherwise(error)` is called if the job fails, and `then(result)` if the job or its substitute succeeds.
+    """
+
+    otherwise: Callable | None = None
+    then: Callable | None = None
 
 
 class CloudStack(client.Client):
@@ -148,6 +153,34 @@ class CloudStack(client.Client):
             return Job(command, str(answer["jobid"]), resource)
         return Job(command, None, resource, payload(answer))
 
+    def start_or(self, otherwise: Callable, command: str, **params: object) -> Job:
+        """Start a command. `otherwise` is as in Job, and also gets an error that comes immediately."""
+        try:
+            job: Job = self.start(command, **params)
+            job.otherwise = otherwise
+        except CloudStackError as error:
+            job = otherwise(error)
+            if job is None:
+                raise
+        return job
+
+    def chain(self, job: Job, then: Callable) -> Job:
+        """Give a job its `then`, also if the server has carried it out immediately."""
+        job.then = then
+        if job.done:
+            job.result = self._go_on(job, job.result)
+        return job
+
+    @cached_property
+    def capabilities(self) -> dict:
+        """What the cloud's settings allow this account. Empty if the cloud refuses to say."""
+        try:
+            return dict(self.call("listCapabilities"))
+        except CloudStackError as error:
+            if not error.refused:
+                raise
+            return {}
+
     def internal(self, error):
         return error.code == INTERNAL
 
@@ -161,10 +194,12 @@ class CloudStack(client.Client):
         if integer(status) == 1 and not integer(answer.get("jobresultcode")) and not is_error(result):
             # Some servers tell the id only here.
             job.resource = job.resource or identity(result)
-            return self._failure(job.command, result) or result
+            return self._failure(job.command, result) or self._go_on(job, result)
         code = result.get("errorcode") or answer.get("jobresultcode") or INTERNAL
         said = said_in(result) or f"job {job.jobid} failed and the server gave no reason"
         error = self._api_error(job.command, 200, {}, {**result, "errorcode": code, "errortext": said})
+        # Nothing is wrong with a machine whose job the server has dropped. The next run finds how far the job got.
+        error.outcome_unknown = "management server restart" in said
         return self._instead(job, error) if job.otherwise else error
 
     def _instead(self, job, error):
@@ -178,6 +213,19 @@ class CloudStack(client.Client):
         # What was refused has changed nothing.
         self.changes -= 1
         job.jobid, job.otherwise = other.jobid, other.otherwise
+        return self._go_on(job, other.result) if other.done else None
+
+    def _go_on(self, job: Job, result: dict) -> object:
+        """What a successful job comes to: its result, or whatever the job comes to that follows it."""
+        try:
+            other = job.then(result) if job.then else None
+        except CloudStackError as failure:
+            return failure
+        if other is None:
+            return result
+        job.command, job.jobid, job.otherwise, job.then = other.command, other.jobid, other.otherwise, other.then
+        if other.resource not in (None, job.resource):
+            job.resource, job.tagged = other.resource, False
         return other.result
 
     def _failure(self, command, result):

@@ -18,6 +18,8 @@ from ansible_collections.aurora.cluster.plugins.module_utils._clouds.rows import
 
 # Servers refuse a request whose expiry, ten minutes ahead, has passed or lies more than 15 minutes ahead.
 CLOCK_SKEW = 240
+# The cloud lacks the command, or the account's role forbids it. Older servers say 401 for that.
+FORBIDDEN = (401, 432, 531)
 LIMIT = "The account has reached a resource limit: delete unused resources or request a higher limit."
 SECOND_FACTOR = "The account requires two-factor authentication: use the API key of a service account."
 BY_CODE = {
@@ -46,9 +48,8 @@ BY_TEXT = (
     (
         r"host ?name .* already exists",
         "Another machine in this network already has this name. In a shared network, that machine may belong to another account. "
-        "It may also have been "
-        "destroyed but not yet expunged, in which case it can still be recovered with its disk. Recover the machine, or use a different name, "
-        "for example one prefixed with your cluster name.",
+        "It may also have been destroyed but not yet expunged: then ask your cloud provider to expunge or recover it. "
+        "Otherwise use a different name, for example with your cluster name at its end.",
     ),
 )
 

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.hosts import OddMachine, address
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.rows import boolean, integer, names, rows, text
+from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.names import read_name
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.rows import key_pairs, tags
 
 
@@ -81,6 +82,7 @@ def facts(row, forwards=()):
         }.items()
     }
     result.update(
+        name=read_name(row),
         state=(text(row.get("state")) or "unknown").lower(),
         cpus=integer(row.get("cpunumber")),
         cpu_mhz=integer(row.get("cpuspeed")),

@@ -4,10 +4,22 @@
 
 from __future__ import annotations
 
+from typing import Any
+
+from ansible_collections.aurora.cluster.plugins.module_utils._clouds.errors import find_one
+from ansible_collections.aurora.cluster.plugins.module_utils._clouds.rows import rows, text
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.errors import CloudStackError
 
 # Everything but the statistics, which cost the server a question to each hypervisor.
 DETAILS = "group,nics,secgrp,tmpl,servoff,diskoff,affgrp,iso"
+
+
+def find_scope(cloud: Any, project: str | None) -> dict:
+    """Return the parameters that confine a command to a project, or to the key's own account."""
+    if not project:
+        return {}
+    known = [row for row in rows(cloud.list("listProjects")) if text(row.get("id"))]
+    return {"projectid": find_one("project", project, known)["id"]}
 
 
 def list_machines(cloud, **params):

@@ -4,11 +4,10 @@
 
 from __future__ import annotations
 
-import re
 from functools import partial
 
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds import provider
-from ansible_collections.aurora.cluster.plugins.module_utils._clouds.errors import CloudError, find_one
+from ansible_collections.aurora.cluster.plugins.module_utils._clouds.errors import CloudError
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.provider import Machine
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.rows import boolean, rows, text
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.spread import (
@@ -24,18 +23,22 @@ from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.access 
     SecurityGroup,
     affinity_rows,
 )
-from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.client import CloudStackError, from_options
+from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.client import (
+    CloudStackError,
+    Job,
+    from_options,
+)
+from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.destruction import Destruction
+from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.errors import FORBIDDEN
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.host import facts
-from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.listing import list_machines
+from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.instance_group import InstanceGroup
+from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.listing import find_scope, list_machines
+from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.names import Names
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.public_access import NOT_WISHED, PublicAccess
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.templates import describe_foreign_origin
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.wanted import resolve_machines
 
 NOT_OFFERED, NOT_PERMITTED = 432, 531
-# Older and newer servers say this in the job, with the code of any failure.
-NO_EXPUNGE = re.compile("expunge can be passed by admin|permission for expunging", re.IGNORECASE)
-# What a deployment calls the disks that it makes, each with the number of the machine behind it.
-ROOT_DISK, DATA_DISK = "ROOT-", "DATA-"
 # The cloud's own grouping of machines begins so, given with the deployment: it marks those that were not yet tagged.
 MARK = cluster_mark("")
 STATES = {
@@ -80,21 +83,20 @@ def machine_of(row):
 
 
 class CloudStackProvider(provider.Provider):
+    failed_states = (provider.FAILED, provider.STOPPED)
+
     def __init__(self, module, on_progress):
         super().__init__(module, on_progress)
         self.client = from_options(
             module.params, module.log, module.params["job_timeout"], warn=self.warnings.append, strict=True
         )
-        self._expunge = module.params["expunge"]
-        self._disks = None
         self.scope = {}
         self.keys = self.group = self.public = None
 
     def prepare(self):
-        cluster, project = self.params["cluster"], self.params["project"]
-        if project:
-            known = [row for row in rows(self.client.list("listProjects")) if text(row.get("id"))]
-            self.scope = {"projectid": find_one("project", project, known)["id"]}
+        cluster = self.params["cluster"]
+        self.scope = find_scope(self.client, self.params["project"])
+        self._destruction = Destruction(self.client, self.scope, self.params["expunge"], self.warnings)
         if wish := self.params["key_pair"]:
             make = partial(KeyPair, self.client, self.scope, wish, cluster)
             self.keys = self.look_up("The key pair", make)
@@ -103,13 +105,12 @@ class CloudStackProvider(provider.Provider):
             self.group = self.look_up("The security group", make)
         if self.group:
             self.group.hidden = self._hidden
+            self.group.expunges = self._destruction.expunges
         self.parts += filter(None, [self.keys, self.group])
         wish = self.params["public_access"]
-        if not wish and self.params["state"] == "absent" and self.params["machines"] is None:
-            wish = NOT_WISHED
-        if wish:
-            self.public = PublicAccess(self.client, self.scope, wish, cluster, self.on_progress)
-            self.parts.append(self.public)
+        public = PublicAccess(self.client, self.scope, wish or NOT_WISHED, cluster, self.on_progress)
+        self.public = public if wish else None
+        self.parts += [Names(self.client), public, InstanceGroup(self.client, self.scope, cluster)]
         self.spread = self._spread()
         self.parts += self.spread.values()
 
@@ -214,69 +215,46 @@ class CloudStackProvider(provider.Provider):
         }
         if wish["size"]:
             params["details"] = [wish["size"]]
-        return self.client.start("deployVirtualMachine", **params, **self.scope)
+        params.update(self.scope)
+        # A role that forbids even this question lists its commands one by one, and may lack the commands that follow.
+        if not self.client.capabilities:
+            return self.client.start("deployVirtualMachine", **params)
+        # A deployment that fails to start leaves the state Error, in which a machine cannot give up its name.
+        otherwise = partial(self._deploy_without_startvm, params)
+        job = self.client.start_or(otherwise, "deployVirtualMachine", startvm=False, **params)
+        return self.client.chain(job, lambda row: self._start_new(machine_of({"id": job.resource, **row}), params))
+
+    def _deploy_without_startvm(self, params: dict, error: CloudStackError) -> Job | None:
+        refused = error.refused and "startvm" in error.text.lower()
+        return self.client.start("deployVirtualMachine", **params) if refused else None
+
+    def _start_new(self, machine: Machine, params: dict) -> Job | None:
+        """An account that may deploy machines but not start them gets the machine again, in one step."""
+        if machine.state == provider.RUNNING or not machine.id:
+            return None
+        try:
+            return self.start(machine)
+        except CloudStackError as error:
+            if error.code not in FORBIDDEN:
+                raise
+        return self.client.chain(
+            self.destroy(machine), lambda _row: self.client.start("deployVirtualMachine", **params)
+        )
 
     def start(self, machine):
         return self.client.start("startVirtualMachine", id=machine.id)
 
     def destroy(self, machine):
-        params = {"id": machine.id}
-        if disks := self._data_disks(machine):
-            params["volumeids"] = ",".join(disks)
-        if not self._expunge:
-            return self.client.start("destroyVirtualMachine", **params)
-        try:
-            job = self.client.start("destroyVirtualMachine", expunge=True, **params)
-        except CloudStackError as error:
-            if not self._may_not_expunge(error):
-                raise
-            return self.destroy(machine)
-        job.otherwise = lambda error: self.destroy(machine) if self._may_not_expunge(error) else None
-        return job
+        return self._destruction.destroy(machine)
 
-    def _may_not_expunge(self, error):
-        """Whether an error says so. From then on, machines are destroyed only."""
-        if error.code != NOT_PERMITTED and not NO_EXPUNGE.search(error.text):
-            return False
-        if self._expunge:
-            self._expunge = False
-            self.warnings.append(
-                "This account is not allowed to expunge machines: destroyed machines will remain in the cloud, and their names "
-                "cannot be reused until the cloud expunges them."
-            )
-        return True
+    def look_for_remains(self, going: list[Machine], whole: bool) -> None:
+        if whole:
+            self._destruction.find_earlier_remains()
+        if self.module.check_mode:
+            self._destruction.foresee(going)
 
-    def _data_disks(self, machine):
-        """The ids of the data disks that were made with a machine, which would stay and cost. Others are somebody's."""
-        if self._disks is None:
-            try:
-                self._disks = rows(self.client.list("listVolumes", **self.scope))
-            except CloudStackError as error:
-                if not error.refused:
-                    raise
-                self.warnings.append(
-                    f"Data disks of the destroyed machines may have been left behind in the cloud. {error}"
-                )
-                self._disks = []
-        attached = {
-            text(row.get("id")): f"{row.get('name')}-"
-            for row in self._disks
-            if machine.id and text(row.get("virtualmachineid")) == machine.id
-        }
-        # One that was made with another machine, and attached to this one later, has that one's number.
-        made = tuple(name.replace(ROOT_DISK, DATA_DISK, 1) for name in attached.values() if name.startswith(ROOT_DISK))
-        going = [identifier for identifier, name in attached.items() if name.startswith(made)]
-        left = [
-            str(row.get("name"))
-            for row in self._disks
-            if text(row.get("id")) in attached.keys() - {*going} and str(row.get("type")).upper() != "ROOT"
-        ]
-        if left:
-            self.warnings.append(
-                f"Keeping disks that were attached to {machine} but not created with it: {', '.join(sorted(left))}. They still incur charges: "
-                "delete them manually if you no longer need them."
-            )
-        return going
+    def warn_of_remains(self) -> None:
+        self._destruction.warn_of_remains()
 
     def tag(self, machine_id, remove, add):
         jobs = []

@@ -35,7 +35,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.public_
 
 DEFAULT_DENY = "default_deny"
 NOT_PERMITTED = 531
-# For a cluster that goes: an earlier run may have made what this one does not name.
+# For machines that go: an earlier run may have made what this one does not name.
 NOT_WISHED = {"method": "port_forward", "address": None}
 
 
@@ -52,10 +52,15 @@ class PublicAccess(Part):
         self._nets = Networks(cloud, scope, cluster, on_progress)
         self._layout = Layout(self._nets, wish, self._acl_name, self.warnings)
         self._changes = False
+        # Whether this run gives machines access, and does not only remove some.
+        self._provides = False
 
     # Looking
 
     def check(self):
+        if self._wish is NOT_WISHED:
+            return
+        self._provides = True
         if not 1 <= self._wish["first_port"] <= 65535:
             raise Problems([f"public_access: first_port must be between 1 and 65535, got {self._wish['first_port']}"])
         self._layout.cidrs = [access.network(cidr) for cidr in self._wish["admin_cidrs"] or []]
@@ -163,8 +168,9 @@ class PublicAccess(Part):
             raise Problems(problems)
 
     def change(self, plan):
+        if not self._provides:
+            return None
         self._check_networks(plan.steps)
-        self._layout.going = {step.machine.id for step in plan.steps if step.action == "destroy"}
         self._layout.members = [
             Member(
                 step.name,
@@ -307,8 +313,12 @@ class PublicAccess(Part):
 
     def removal(self, going, staying, whole=True):
         staying = [machine for machine in staying if machine.state != GONE]
+        if self._wish is NOT_WISHED and not (going or whole):
+            return None
+        # New machines take over a shared address, even if all the old ones go.
+        keep_addresses = self._provides and self._layout.forwarding
         try:
-            self._removal = Removal(self._nets, self._acl_name, going, staying, whole)
+            self._removal = Removal(self._nets, self._acl_name, going, staying, whole, keep_addresses)
         except CloudStackError as error:
             if not error.refused:
                 raise
@@ -316,9 +326,14 @@ class PublicAccess(Part):
             if self._wish is not NOT_WISHED or error.code not in (*NOT_OFFERED, NOT_PERMITTED):
                 self.warnings.append(f"Public addresses may have been left behind in the cloud. {error}")
             return None
+        if self._provides:
+            self._layout.forget(self._removal.list_ids())
         texts = self._removal.texts()
         self.warnings += self._removal.warnings
         return texts or None
+
+    def detach(self) -> None:
+        self._removal.detach()
 
     def remove(self):
         self._removal.carry_out()

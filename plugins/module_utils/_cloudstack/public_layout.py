@@ -95,7 +95,7 @@ def in_the_way(have, want):
 
 
 class Layout:
-    """`members` and `going` (ids of machines that are going to be destroyed) are set by the user of it, who calls `load`.
+    """`members` are set by the user of it, who calls `load`.
 
     `warnings` is the list that they are appended to.
     """
@@ -107,7 +107,6 @@ class Layout:
         self._warnings = warnings
         self.forwarding = wish["method"] == "port_forward"
         self.members = []
-        self.going = set()
         # Whether all members are there; else nothing that one of them may need is given up.
         self.complete = True
         self.cidrs, self.admin_ports, self.openings, self.peer_cidrs = [], [], [], []
@@ -119,6 +118,12 @@ class Layout:
         self.addresses = self._nets.addresses()
         self._forwards = self._nets.forwards()
         self._firewall = self._nets.firewall()
+
+    def forget(self, ids: set[str]) -> None:
+        """Plan without these addresses and rules, which go before anything is added."""
+        self.addresses = [row for row in self.addresses if row["id"] not in ids]
+        self._forwards = [row for row in self._forwards if row["id"] not in ids]
+        self._firewall = [row for row in self._firewall if row["id"] not in ids]
 
     def key(self, member):
         return place_of(member.network) if self.forwarding else member.name
@@ -181,9 +186,8 @@ class Layout:
             address = self.address(member)
             taken = set(self._ports.values())
             for row in self._forwards_of(address):
-                if text(row.get("virtualmachineid")) not in self.going:
-                    first, last = read_forwarded_ports(row)
-                    taken.update(range(first, last + 1))
+                first, last = read_forwarded_ports(row)
+                taken.update(range(first, last + 1))
             for first, last in (opening.ports for opening in self.openings):
                 taken.update(range(first, last + 1))
             taken.update(self.port(other) for other in self.members if self.forward_to(other))
@@ -338,7 +342,7 @@ class Layout:
 
     def _is_of_others(self, address, row):
         """Whether a rule is for a port that leads to a machine which stays and is not wanted any more."""
-        wanted = {member.id for member in self.members} | self.going
+        wanted = {member.id for member in self.members}
         for forward in self._forwards_of(address):
             stays = text(forward.get("virtualmachineid")) not in wanted and not self._nets.is_own(forward)
             if stays and (integer(row.get("startport")), integer(row.get("endport"))) == read_forwarded_ports(forward):
@@ -363,7 +367,7 @@ class Layout:
         if not self.complete:
             return []
         used = {text(row["id"]) for row in map(self.address, self.members) if row}
-        ids = {member.id for member in self.members} | self.going | {None}
+        ids = {member.id for member in self.members} | {None}
         left = []
         for row in self.addresses:
             leads_to = {text(one.get("virtualmachineid")) for one in self._forwards_of(row)}

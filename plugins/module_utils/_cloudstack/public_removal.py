@@ -8,6 +8,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._clouds.access impo
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.errors import CloudError
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.rows import integer, rows, text
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.errors import CloudStackError
+from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.names import is_gone_name
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.networks import is_source_nat, rules_of
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.openings import (
     read_forwarded_ports,
@@ -18,18 +19,24 @@ NOT_OFFERED = (431, 432)
 
 
 class Removal:
-    """Found before the machines `going` are destroyed, carried out afterwards. `whole`: nothing of the cluster stays."""
+    """`detach` comes before the machines `going` are destroyed, `carry_out` afterwards. `whole`: nothing of the cluster stays."""
 
-    def __init__(self, nets, acl_name, going, staying, whole):
+    def __init__(self, nets, acl_name, going, staying, whole, keep_addresses=False):
+        self._whole = whole
         self._nets = nets
         self._ids = {machine.id for machine in going}
         self.warnings = []
         addresses, forwards = nets.addresses(), nets.forwards()
-        to_going = [row for row in forwards if text(row.get("virtualmachineid")) in self._ids]
         names = {machine.id: str(machine) for machine in staying}
+        for row in addresses + forwards:
+            # An earlier run destroyed the machine, and failed to remove this.
+            target = text(row.get("virtualmachineid"))
+            if target not in names and is_gone_name(row.get("virtualmachinename"), target):
+                self._ids.add(target)
+        to_going = [row for row in forwards if text(row.get("virtualmachineid")) in self._ids]
         self._addresses, kept = [], []
         for row in addresses:
-            if not nets.is_own(row):
+            if keep_addresses or not nets.is_own(row):
                 kept.append(row)
                 continue
             users = {text(one.get("virtualmachineid")) for one in forwards if text(one.get("ipaddressid")) == row["id"]}
@@ -43,6 +50,8 @@ class Removal:
                 kept.append(row)
             else:
                 self._addresses.append(row)
+        if whole:
+            self._warn_of_addresses(addresses, forwards, going, set(names))
         kept_ids = {row["id"] for row in kept}
         self._forwards = [row for row in to_going if text(row.get("ipaddressid")) in kept_ids]
         ports = {(text(row.get("ipaddressid")), *read_forwarded_ports(row)) for row in self._forwards}
@@ -63,6 +72,28 @@ class Removal:
         self._tiers = [
             (row, acl) for acl in self._acls for row in networks if text(row.get("aclid")) == text(acl.get("id"))
         ]
+
+    def _warn_of_addresses(self, addresses: list[dict], forwards: list[dict], going: list, staying: set[str]) -> None:
+        """Name the addresses that stay in the machines' networks, unless they lead to other machines."""
+        cards = [card for machine in going for card in rows(machine.row.get("nic"))]
+        places = {text(card.get(field)) for card in cards for field in ("networkid", "vpcid")} - {None}
+        used = {
+            row.get("ipaddressid", row["id"])
+            for row in addresses + forwards
+            if text(row.get("virtualmachineid")) in staying
+        }
+        for row in addresses:
+            own = self._nets.is_own(row)
+            near = own or {text(row.get("associatednetworkid")), text(row.get("vpcid"))} & places
+            if not near or row["id"] in used or (own and not is_source_nat(row)):
+                continue
+            reason = "it does not have the cluster's tag. Release it if you no longer need it"
+            if is_source_nat(row):
+                reason = "a source NAT address stays until you delete its network or VPC"
+            self.warnings.append(f"Keeping public address {row.get('ipaddress')}, which may incur charges: {reason}.")
+
+    def list_ids(self) -> set[str]:
+        return {row["id"] for row in self._addresses + self._forwards + self._firewall}
 
     def _asked(self, command, **params):
         """A listing that some clouds do not have."""
@@ -86,10 +117,18 @@ class Removal:
         found += [f"ACL {acl.get('name')}" for acl in self._acls]
         return sorted(found)
 
+    def detach(self) -> None:
+        """The addresses of a whole cluster are found by their tags, so they stay until its machines are gone."""
+        self._remove_each([self._remove_rules] if self._whole else [self._remove_rules, self._remove_addresses])
+
     def carry_out(self):
+        if self._whole:
+            self._remove_each([self._remove_egress, self._remove_addresses, self._remove_acls])
+
+    def _remove_each(self, steps: list) -> None:
         """Rules go before what they are rules of. What is refused keeps nothing else from going, and is told at the end."""
         errors = []
-        for remove in (self._remove_rules, self._remove_addresses, self._remove_acls):
+        for remove in steps:
             try:
                 remove()
                 self._nets.finish()
@@ -101,13 +140,14 @@ class Removal:
             raise errors[0]
 
     def _remove_rules(self):
-        # What the cloud has taken away with the machines is gone already.
-        there = {row["id"] for row in self._nets.forwards()} if self._forwards else set()
         for row in self._firewall:
             self._nets.forbid(row)
+        # A firewall rule is found by its forwarded port, which therefore goes last.
+        self._nets.finish()
         for row in self._forwards:
-            if row["id"] in there:
-                self._nets.unforward(row)
+            self._nets.unforward(row)
+
+    def _remove_egress(self) -> None:
         for row in self._egress:
             self._nets.shut_in(row)
 

@@ -23,6 +23,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.inventor
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.job_roles import check_job_roles
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.names import check_left_out, check_named
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.options import list_unused_options
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.owners import find_owner_problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.receivers import check_receivers
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.run import (
@@ -56,7 +57,7 @@ def inventory_problems(hostvars, groups, chosen):
         host: {name: value for name, value in found.items() if name not in unused} for host, found in hosts.items()
     }
     problems, warnings = Problems(hosts), Problems(hosts)
-    for text in tag_problems():
+    for text in [*tag_problems(), *find_owner_problems(hostvars, groups)]:
         problems.add(text)
     for name, wanted in meant.items():
         problems.add(f"group {name} is not used by this collection: did you mean {wanted}?")

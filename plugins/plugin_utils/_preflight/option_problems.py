@@ -20,6 +20,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.options 
     list_options,
     list_unused_options,
 )
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.owners import find_owner_problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.run import list_running_playbooks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.variables import check_names
@@ -46,4 +47,4 @@ def find_option_problems(hostvars: Any, groups: Mapping[str, list[str]]) -> list
             meant = find_meant(name, known)
             if meant in options and (warning := check_option_name(name, known, meant)[1]):
                 warn(warning)
-    return list(problems.lines())
+    return [*find_owner_problems(hostvars, groups), *problems.lines()]

@@ -81,6 +81,13 @@
         __reached: "{{ __listed | map(attribute='ansible_host', default='') | list }}"
         __new: "{{ __instances_cloudstack_done.machines | default([]) | selectattr('name', 'in', __instances_cloudstack_done.deployed | default([])) | list }}"
 
+- name: Check that the inventory has no machines of other owners
+  ansible.builtin.fail:
+    msg: "The machines are running, but {{ __problems | join(' ') }}"
+  vars:
+    __problems: "{{ hostvars | aurora.cluster._owner_problems(groups) }}"
+  when: not ansible_check_mode and __problems | length > 0
+
 - name: Check that the inventory lists the machines
   ansible.builtin.assert:
     that: __missing | length == 0

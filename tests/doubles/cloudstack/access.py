@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Commands for what lets people and machines in: key pairs, security groups, affinity groups."""
+"""Commands for what lets people and machines in: key pairs, security groups, affinity groups. Also instance groups."""
 
 from __future__ import annotations
 
@@ -81,12 +81,36 @@ def delete_affinity(request: Request) -> tuple:
     return {}, row["name"], finish, lambda: None
 
 
+@command("listInstanceGroups", "list", "instancegroup")
+def list_instance_groups(request: Request) -> list[dict]:
+    return [row for row in owned_rows(request, "instancegroup") if (request.get("name") or "") in row["name"]]
+
+
+@command("deleteInstanceGroup")
+def delete_instance_group(request: Request) -> dict:
+    group = request.row("instancegroup", "id")
+    request.cloud.rows["instancegroup"].remove(group)
+    for row in request.cloud.rows["machine"]:
+        if row.get("groupid") == group["id"]:
+            del row["group"], row["groupid"]
+    return {"success": True}
+
+
 @command("listSecurityGroups", "list", "securitygroup")
 def list_groups(request: Request) -> list[dict]:
     rows = owned_rows(request, "securitygroup")
     if name := request.get("securitygroupname"):
         rows = [row for row in rows if row["name"] == name]
-    return filtered(request, rows)
+    groups = []
+    for row in filtered(request, rows):
+        members = list_members(request, row)
+        groups.append({**row, "virtualmachineids": members, "virtualmachinecount": len(members)})
+    return groups
+
+
+def list_members(request: Request, group: dict) -> list[str]:
+    machines = request.cloud.rows["machine"]
+    return [row["id"] for row in machines if any(one.get("id") == group["id"] for one in row.get("securitygroup", []))]
 
 
 @command("createSecurityGroup")
@@ -100,6 +124,7 @@ def create_group(request: Request) -> dict:
         "ingressrule": [],
         "egressrule": [],
         "tags": [],
+        "virtualmachinecount": 0,
     }
     return {"securitygroup": public(request.cloud.add("securitygroup", {**row, **request.owner()}))}
 
@@ -120,9 +145,6 @@ def delete_group(request: Request) -> dict:
     row = the_group(request)
     if row["name"] == "default":
         raise ApiError(431, "The network group default is reserved", 4350)
-    used = any(
-        group["id"] == row["id"] for machine in request.cloud.rows["machine"] for group in machine["securitygroup"]
-    )
     named = any(
         rule.get("securitygroupname") == row["name"]
         for other in owned_rows(request, "securitygroup")
@@ -130,8 +152,8 @@ def delete_group(request: Request) -> dict:
     )
     if named:
         raise ApiError(536, "Cannot delete group when there are security rules that allow this group", 4360)
-    if used:
-        raise ApiError(536, "Cannot delete group when it's in use by virtual machines", 4360)
+    if list_members(request, row):
+        raise ApiError(536, "Cannot delete group when it's in use by virtual machines")
     request.cloud.rows["securitygroup"].remove(row)
     return {"success": True}
 
@@ -187,8 +209,10 @@ def authorize(request: Request, field: str, direction: str) -> tuple:
             have = [{key: value for key, value in rule.items() if key not in ("ruleid", "tags")} for rule in row[field]]
             if any(rule in have for rule in rules):
                 raise ApiError(530, f"Failed to authorize security group {direction} rule(s)")
-            row[field] += [{"ruleid": str(uuid.uuid4()), **rule, "tags": []} for rule in rules]
-            return {"securitygroup": public(row)}
+            added = [{"ruleid": str(uuid.uuid4()), **rule, "tags": []} for rule in rules]
+            row[field] += added
+            shown = {name: value for name, value in public(row).items() if name != "virtualmachinecount"}
+            return {"securitygroup": {**shown, field: added}}
 
     return {}, row["name"], finish, lambda: None
 

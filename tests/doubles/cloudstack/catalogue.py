@@ -7,6 +7,16 @@ from .cloud import ApiError, public
 from .commands import Request, command, filtered, may_see, owned_rows
 
 
+@command("listCapabilities")
+def list_capabilities(request: Request) -> dict:
+    cloud, admin = request.cloud, request.user.sees_others
+    allowed = {
+        "allowuserexpungerecovervm": cloud.may_expunge or admin,
+        "allowuserviewdestroyedvm": cloud.shows_destroyed or admin,
+    }
+    return {"capability": allowed}
+
+
 @command("listZones", "list", "zone")
 def list_zones(request: Request) -> list[dict]:
     return filtered(request, request.cloud.rows["zone"], ("name", "networktype"))
@@ -84,7 +94,11 @@ def list_disk_offerings(request: Request) -> list[dict]:
 
 @command("listVolumes", "list", "volume")
 def list_volumes(request: Request) -> list[dict]:
-    return filtered(request, owned_rows(request, "volume"), ("virtualmachineid", "type"))
+    disks = []
+    for disk in filtered(request, owned_rows(request, "volume"), ("virtualmachineid", "type")):
+        machine = request.cloud.by_id("machine", disk.get("virtualmachineid"))
+        disks.append({**disk, "vmname": machine["name"], "vmstate": machine["state"]} if machine else disk)
+    return disks
 
 
 @command("listNics", "list", "nic")

@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import copy
 import dataclasses
 import threading
 import time
@@ -43,6 +44,11 @@ class User:
     account: str
     admin: bool = False
     projects: tuple[str, ...] = ()
+    domain_admin: bool = False
+
+    @property
+    def sees_others(self) -> bool:
+        return self.admin or self.domain_admin
 
 
 def now() -> str:
@@ -55,9 +61,12 @@ class Cloud(State):
     def __init__(self, hosting=None, seconds: dict | None = None, state: Path | None = None) -> None:
         super().__init__(hosting, seconds, state)
         self.users: dict[str, User] = {}
-        self.may_expunge = True
+        # Whether users may expunge machines. Administrators always may.
+        self.may_expunge = False
         # Whether users see machines that were destroyed and can still be recovered. Administrators always do.
         self.shows_destroyed = False
+        # The most CPUs that a new machine may have, by the account's limit.
+        self.cpu_limit: int | None = None
         # Where public addresses come from.
         self.public_network = "192.0.2.0/24"
 
@@ -90,7 +99,7 @@ class Cloud(State):
             "jobstatus": PENDING,
             "jobprocstatus": 0,
             "jobresultcode": 0,
-            "jobinstanceid": row_id,
+            **({"jobinstanceid": row_id} if row_id else {}),
             "created": now(),
         }
         arguments = (job_id, command, name, finish, failed)
@@ -105,6 +114,8 @@ class Cloud(State):
             if error:
                 raise error
             result = finish()
+            with self.lock:
+                result = copy.deepcopy(result)
             outcome = {"jobstatus": DONE, "jobresulttype": "object", "jobresult": result}
         except ApiError as error:
             with self.lock:

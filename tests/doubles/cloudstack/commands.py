@@ -101,6 +101,7 @@ class Request:
         return row
 
 
+OWNER_FIELDS = ("account", "domainid", "domain", "projectid", "project")
 # Seen by everyone.
 SHARED = ("zone", "template", "offering", "diskoffering")
 
@@ -116,7 +117,7 @@ def command(name: str, kind: str = "call", key: str = "") -> Callable:
 def may_see(user: User, row: dict) -> bool:
     if "project" in row:
         return row["project"] in user.projects
-    return user.admin or "account" not in row or row["account"] == user.account
+    return user.sees_others or "account" not in row or row["account"] == user.account
 
 
 def owned_rows(request: Request, kind: str) -> list[dict]:
@@ -124,14 +125,15 @@ def owned_rows(request: Request, kind: str) -> list[dict]:
     user, rows = request.user, request.cloud.rows[kind]
     if "projectid" in request.params:
         if request.params["projectid"] == "-1":
-            return [row for row in rows if row.get("project") in user.projects]
+            own = [row for row in rows if row.get("account") == user.account and request.flag("listall")]
+            return own + [row for row in rows if row.get("project") in user.projects]
         name = request.project()["name"]
         return [row for row in rows if row.get("project") == name]
     rows = [row for row in rows if "project" not in row]
     if account := request.get("account"):
         request.need("domainid")
         return [row for row in rows if row.get("account") == account and may_see(user, row)]
-    if user.admin and request.flag("listall"):
+    if user.sees_others and request.flag("listall"):
         return rows
     return [row for row in rows if row.get("account", user.account) == user.account]
 
@@ -165,11 +167,21 @@ def page_of(request: Request, rows: list, largest: int) -> list:
     return rows[(page - 1) * size : page * size]
 
 
+def show(key: str, row: dict) -> dict:
+    """Return a row as an answer has it under this key. Rules and ACLs have an owner, but do not name it."""
+    shown: dict = public(row)
+    if key in ("firewallrule", "portforwardingrule", "networkacllist", "networkacl"):
+        return {field: value for field, value in shown.items() if field not in OWNER_FIELDS}
+    if key == "ipaddress" and "vpcid" not in row:  # as the job that acquires it says
+        shown["state"] = "Allocating"
+    return shown
+
+
 def listing(request: Request, found: Command, largest: int) -> dict:
     rows = found.function(request)
     if not rows:
         return {}
     answer: dict = {"count": len(rows)}
     if page := page_of(request, rows, largest):
-        answer[found.key] = [public(row) for row in page]
+        answer[found.key] = [show(found.key, row) for row in page]
     return answer

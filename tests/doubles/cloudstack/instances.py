@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Commands for machines: list, deploy, start, stop, reboot, destroy."""
+"""Commands for machines: list, deploy, start, stop, reboot, rename, destroy."""
 
 from __future__ import annotations
 
@@ -10,13 +10,13 @@ import uuid
 from ..hosting import Machine
 from .cloud import ApiError, Cloud, known_id, now, public
 from .commands import Request, command, filtered, may_see, owned_rows
-from .world import owner_of, owner_project
+from .world import HOST_CPUS, owner_of, owner_project
 
 DETAILS = set("all group nics stats secgrp tmpl servoff diskoff backoff iso volume min affgrp".split())  # noqa: SIM905 - a list of words reads better so
 GET_LIMIT, POST_LIMIT = 4096, 32768
 
 
-def card(network: dict, address: str | None, default: bool, machine: str) -> dict:
+def card(network: dict, address: str | None, default: bool) -> dict:
     nic = {
         "id": str(uuid.uuid4()),
         "networkid": network["id"],
@@ -25,9 +25,9 @@ def card(network: dict, address: str | None, default: bool, machine: str) -> dic
         "type": network["type"],
         "isdefault": default,
         "macaddress": f"06:{':'.join(re.findall('..', uuid.uuid4().hex[:10]))}",
-        "virtualmachineid": machine,
         "secondaryip": [],
     }
+    nic.update({field: network[field] for field in ("vpcid", "vpcname") if field in network})
     if address:
         nic.update(ipaddress=address, netmask=network["netmask"], gateway=network["gateway"])
     return nic
@@ -44,6 +44,13 @@ def free_address(cloud: Cloud, network: dict) -> str | None:
     raise ApiError(533, f"Insufficient address capacity in network {network['name']}")
 
 
+def give_addresses(cloud: Cloud, row: dict) -> None:
+    for nic in row.get("nic") or []:  # a machine that never ran has no address yet
+        network = cloud.by_id("network", nic["networkid"])
+        if "ipaddress" not in nic and (address := free_address(cloud, network)):
+            nic.update(ipaddress=address, netmask=network["netmask"], gateway=network["gateway"])
+
+
 def new_row(cloud: Cloud, name: str, owner: dict, zone: dict, offering: dict, template: dict) -> dict:
     identifier = str(uuid.uuid4())
     return {
@@ -52,7 +59,7 @@ def new_row(cloud: Cloud, name: str, owner: dict, zone: dict, offering: dict, te
         "displayname": name,
         **owner,
         "created": now(),
-        "state": "Starting",
+        "state": "Stopped",
         "haenable": False,
         "zoneid": zone["id"],
         "zonename": zone["name"],
@@ -74,7 +81,7 @@ def new_row(cloud: Cloud, name: str, owner: dict, zone: dict, offering: dict, te
         "tags": [],
         "userid": known_id("user", owner.get("account", "")),
         "username": owner.get("account", ""),
-        "displayvm": True,
+        "deleteprotection": False,
         "isdynamicallyscalable": False,
     }
 
@@ -105,7 +112,7 @@ def add_machine(
         row["state"] = "Running"
         if address == "auto":
             address = free_address(cloud, network_row)
-        row["nic"] = [card(network_row, address, True, row["id"])]
+        row["nic"] = [card(network_row, address, True)]
         row["tags"] = [{"key": key, "value": value} for key, value in (tags or {}).items()]
         row.update(fields)
         row = {key: value for key, value in row.items() if value is not None}
@@ -120,10 +127,10 @@ def list_machines(request: Request) -> list[dict]:
         raise ApiError(431, f"The details parameter contains a non permitted value: {', '.join(sorted(unknown))}", 4350)
     rows = owned_rows(request, "machine")
     state = request.get("state")
-    if not (request.user.admin or request.cloud.shows_destroyed):
+    if not (request.user.sees_others or request.cloud.shows_destroyed):
         rows = [row for row in rows if row.get("state") not in ("Destroyed", "Expunging")]
     if state is None:
-        rows = [row for row in rows if row.get("state") != "Expunging"]
+        rows = [row for row in rows if row.get("state") != "Expunging" or request.user.sees_others]
     elif state.lower() == "present":
         rows = [row for row in rows if row.get("state") not in ("Destroyed", "Expunging")]
     else:
@@ -192,7 +199,20 @@ def pick_groups(request: Request, zone: dict, kind: str, by_id: str, by_name: st
 def hosted(row: dict) -> Machine:
     """The real machine behind an instance. Only its first card is real."""
     address = row["nic"][0].get("ipaddress", "")
-    return Machine(row["name"], address, row.get("_publickey", ""), row["memory"], row["cpunumber"])
+    return Machine(
+        row.get("_hostname", row["name"]), address, row.get("_publickey", ""), row["memory"], row["cpunumber"]
+    )
+
+
+def is_hosted(cloud: Cloud, row: dict) -> bool:
+    """Only the machines in the network of the bridge are real."""
+    network = cloud.by_id("network", row["nic"][0]["networkid"]) if cloud.hosting else None
+    return bool(network and network.get("cidr") == cloud.hosting.network)
+
+
+def check_capacity(row: dict) -> None:
+    if row.get("cpunumber", 0) > HOST_CPUS:
+        raise ApiError(533, f"No destination found for a deployment for VM instance {row['id']}")
 
 
 def check_name(cloud: Cloud, name: str, networks: list[dict]) -> None:
@@ -267,6 +287,8 @@ def deploy(request: Request) -> tuple:
             raise ApiError(431, f"A key pair with name '{key_name}' was not found.", 4350)
     check_services(networks[:1], keys or user_data)
     size = size_of(request, offering)
+    if cloud.cpu_limit is not None and {**offering, **size}["cpunumber"] > cloud.cpu_limit:
+        raise ApiError(535, "Maximum amount of resources of Type = 'cpu' is exceeded: resource limit")
     volume = data_volume(request)
     address = request.get("ipaddress")
     if address and any(
@@ -287,38 +309,49 @@ def deploy(request: Request) -> tuple:
     if not groups and zone["securitygroupsenabled"]:
         groups = [group for group in owned_rows(request, "securitygroup") if group["name"] == "default"]
     row["securitygroup"] = [{field: group[field] for field in ("id", "name", "description")} for group in groups]
-    row["affinitygroup"] = [{field: group[field] for field in ("id", "name", "type")} for group in affinity]
-    row["nic"] = [card(network, None, index == 0, row["id"]) for index, network in enumerate(networks)]
+    row["affinitygroup"] = [{field: group[field] for field in ("id", "name")} for group in affinity]
+    row["nic"] = [card(network, None, index == 0) for index, network in enumerate(networks)]
     if group_name := request.get("group"):
-        row.update(group=group_name, groupid=known_id("instancegroup", group_name))
+        known = [group for group in owned_rows(request, "instancegroup") if group["name"] == group_name]
+        group = known[0] if known else cloud.add("instancegroup", {"name": group_name, **request.owner()})
+        row.update(group=group_name, groupid=group["id"])
     if keys:
         names = ",".join(key["name"] for key in keys)
-        row.update(keypair=names, keypairs=names, _publickey="\n".join(key["_publickey"] for key in keys))
+        row.update(keypairs=names, _publickey="\n".join(key["_publickey"] for key in keys))
     row.update(size)
     for disk_name, disk_fields in (("ROOT", {"type": "ROOT"}), ("DATA", volume)):
         if disk_fields:
-            its = {"name": f"{disk_name}-{row['id']}", "virtualmachineid": row["id"]}
+            its = {"name": f"{disk_name}-{row['id']}", "virtualmachineid": row["id"], "state": "Ready"}
             cloud.add("volume", {**its, **disk_fields, **request.owner()})
     row["_userdata"] = user_data
     row["_rootdisksize"] = disk
+    row["_hostname"] = name
     cloud.add("machine", row)
+    return begin_deployment(cloud, row, networks, address, request.params.get("startvm", "true").lower() != "false")
 
+
+def begin_deployment(cloud: Cloud, row: dict, networks: list[dict], address: str | None, starts: bool) -> tuple:
     def finish() -> dict:
         with cloud.lock:
-            for nic, network in zip(row["nic"], networks):
-                wished = address if nic is row["nic"][0] else None
-                if given := wished or free_address(cloud, network):
-                    nic.update(ipaddress=given, netmask=network["netmask"], gateway=network["gateway"])
-        if cloud.hosting:
+            if address:
+                row["nic"][0].update(ipaddress=address, netmask=networks[0]["netmask"], gateway=networks[0]["gateway"])
+            if not starts:
+                return {"virtualmachine": public(row)}
+            check_capacity(row)
+            give_addresses(cloud, row)
+            row["state"] = "Starting"
+        if is_hosted(cloud, row):
             cloud.hosting.start(hosted(row))
         with cloud.lock:
             row["state"] = "Running"
             return {"virtualmachine": public(row)}
 
     def failed() -> None:
-        row["state"] = "Error"
+        if starts:
+            row["state"] = "Error"
+            cloud.rows["volume"] = [disk for disk in cloud.rows["volume"] if disk.get("virtualmachineid") != row["id"]]
 
-    return {"id": row["id"]}, name, finish, failed
+    return {"id": row["id"]}, row["name"], finish, failed
 
 
 def change_state(request: Request, allowed: tuple[str, ...], during: str, after: str, act) -> tuple:
@@ -329,7 +362,11 @@ def change_state(request: Request, allowed: tuple[str, ...], during: str, after:
     row["state"] = during
 
     def finish() -> dict:
-        if cloud.hosting:
+        if after == "Running":
+            with cloud.lock:
+                check_capacity(row)
+                give_addresses(cloud, row)
+        if is_hosted(cloud, row):
             act(row)
         with cloud.lock:
             row["state"] = after
@@ -343,15 +380,9 @@ def change_state(request: Request, allowed: tuple[str, ...], during: str, after:
 
 @command("startVirtualMachine", "job")
 def start(request: Request) -> tuple:
-    cloud, row = request.cloud, request.row("machine", "id")
-
     def act(row: dict) -> None:
-        cloud.hosting.start(hosted(row))
+        request.cloud.hosting.start(hosted(row))
 
-    for nic in row.get("nic") or []:  # one that never ran has no address yet
-        network = cloud.by_id("network", nic["networkid"])
-        if "ipaddress" not in nic and (address := free_address(cloud, network)):
-            nic.update(ipaddress=address, netmask=network["netmask"], gateway=network["gateway"])
     return change_state(request, ("Stopped",), "Starting", "Running", act)
 
 
@@ -370,6 +401,19 @@ def reboot(request: Request) -> tuple:
         request.cloud.hosting.start(hosted(row))
 
     return change_state(request, ("Running",), "Stopping", "Running", act)
+
+
+@command("updateVirtualMachine")
+def rename(request: Request) -> dict:
+    cloud, row, name = request.cloud, request.row("machine", "id"), request.need("name")
+    if row["state"] in ("Error", "Expunging"):
+        raise ApiError(431, f"Vm with id {row['id']} is not in the right state", 4350)
+    check_name(cloud, name, [cloud.by_id("network", nic["networkid"]) for nic in row.get("nic") or []])
+    row.update(name=name, displayname=request.get("displayname") or name)
+    for way in cloud.rows["portforwardingrule"] + cloud.rows["publicipaddress"]:
+        if way.get("virtualmachineid") == row["id"]:
+            way["virtualmachinename"] = name
+    return {"virtualmachine": public(row)}
 
 
 def forget_ways(cloud: Cloud, row: dict) -> None:
@@ -392,19 +436,17 @@ def destroy(request: Request) -> tuple:
     volumes = [
         volume
         for volume in cloud.rows["volume"]
-        if volume["id"] in request.names("volumeids") or volume["name"] == f"ROOT-{row['id']}"
+        if volume["id"] in request.names("volumeids") or (expunge and volume["name"] == f"ROOT-{row['id']}")
     ]
     before = row["state"]
-    if before == "Running":
+    refused = expunge and not (cloud.may_expunge or request.user.sees_others)
+    if before == "Running" and not refused:
         row["state"] = "Stopping"
 
     def finish() -> dict:
-        if expunge and not (cloud.may_expunge or request.user.admin):
-            raise ApiError(
-                530,
-                "Parameter expunge can be passed by Admin only. Or when the allow.user.expunge.recover.vm key is set.",
-            )
-        if cloud.hosting:
+        if refused:
+            raise ApiError(530, "Account does not have permission for expunging.")
+        if is_hosted(cloud, row):
             cloud.hosting.destroy(hosted(row))
         with cloud.lock:
             # What never ran is not kept to be recovered.
@@ -412,15 +454,16 @@ def destroy(request: Request) -> tuple:
             for volume in volumes:
                 cloud.rows["volume"].remove(volume)
             for volume in cloud.rows["volume"]:
-                if volume.get("virtualmachineid") == row["id"]:
+                if volume.get("virtualmachineid") == row["id"] and volume.get("type") != "ROOT":
                     del volume["virtualmachineid"]
             if expunge:
                 forget_ways(cloud, row)
                 cloud.rows["machine"].remove(row)
                 row["state"] = "Expunging"
+                return {"virtualmachine": {"nic": [], "tags": []}}
             return {"virtualmachine": public(row)}
 
     def failed() -> None:
         row["state"] = before
 
-    return {}, row["name"], finish, failed
+    return {}, row.get("_hostname", row["name"]), finish, failed

@@ -5,8 +5,8 @@ from __future__ import annotations
 
 import ipaddress
 
-from .cloud import ApiError, public
-from .commands import Request, command, filtered, may_see, owned_rows
+from .cloud import ApiError
+from .commands import OWNER_FIELDS, Request, command, filtered, may_see, owned_rows, show
 
 EVERYBODY = "0.0.0.0/0"
 OF_A_RULE = ("id", "ipaddressid", "networkid")
@@ -21,7 +21,7 @@ def owned(request: Request, kind: str, name: str = "id") -> dict:
 
 
 def owner_of_row(row: dict) -> dict:
-    return {key: row[key] for key in ("account", "domainid", "domain", "projectid", "project") if key in row}
+    return {key: row[key] for key in OWNER_FIELDS if key in row}
 
 
 def job(request: Request, kind: str, row: dict, key: str, more=lambda: None) -> tuple:
@@ -32,7 +32,7 @@ def job(request: Request, kind: str, row: dict, key: str, more=lambda: None) -> 
         with cloud.lock:
             more()
             cloud.add(kind, row)
-            return {key: public(row)}
+            return {key: show(key, row)}
 
     row.setdefault("id", cloud.new_id())
     return {"id": row["id"]}, None, finish, lambda: None
@@ -192,7 +192,7 @@ def forward(request: Request) -> tuple:
     if any(row["networkid"] != network["id"] for row in others):
         raise ApiError(431, "The address is associated with another tier", 4350)
     if any({*forwarded_ports(ports)} & {*forwarded_ports(row)} for row in others):
-        raise ApiError(537, f"The range specified, {ports['publicport']}, conflicts with rule", 4390)
+        raise ApiError(537, f"The range specified, {ports['publicport']}, conflicts with rule", 4360)
     row = {
         "protocol": request.need("protocol").lower(),
         **ports,
@@ -239,7 +239,7 @@ def allow(request: Request) -> tuple:
     rule = {**ports_of(request), "cidrlist": networks_of(request, EVERYBODY)}
     others = [row for row in request.cloud.rows["firewallrule"] if row["ipaddressid"] == address["id"]]
     if any(overlap(rule, row) for row in others):
-        raise ApiError(537, "The range specified conflicts with a rule", 4390)
+        raise ApiError(537, "The range specified conflicts with a rule", 4360)
     return job(request, "firewallrule", firewall_row(address, rule), "firewallrule")
 
 
@@ -262,7 +262,7 @@ def let_out(request: Request) -> tuple:
     rule["destcidrlist"] = request.get("destcidrlist") or ""
     others = [row for row in request.cloud.rows["egressrule"] if row["networkid"] == network["id"]]
     if any(overlap(rule, row) and rule["destcidrlist"] == row.get("destcidrlist", "") for row in others):
-        raise ApiError(537, "The range specified conflicts with a rule", 4390)
+        raise ApiError(537, "The range specified conflicts with a rule", 4360)
     row = {**rule, "networkid": network["id"], "state": "Active", "tags": [], **owner_of_row(network)}
     return job(request, "egressrule", row, "firewallrule")
 

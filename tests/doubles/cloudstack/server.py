@@ -12,7 +12,7 @@ import time
 from typing import Callable
 from urllib.parse import parse_qsl, urlsplit
 
-from .cloud import ApiError, Cloud
+from .cloud import ApiError, Cloud, User
 from .commands import COMMANDS, Request, listing
 from .signature import authenticate
 
@@ -97,7 +97,9 @@ class Server(socketserver.ThreadingTCPServer):
         return status, JSON, json.dumps(answer)
 
     def execute(self, method: str, params: dict[str, str], asked: str) -> dict:
-        user = authenticate(params, self.cloud.users, self.hardened)
+        return self.execute_as(authenticate(params, self.cloud.users, self.hardened), method, params, asked)
+
+    def execute_as(self, user: User, method: str, params: dict[str, str], asked: str) -> dict:
         if self.hardened and method != "POST" and not asked.lower().startswith(("list", "query")):
             raise ApiError(405, f"The given command {asked} must be sent by POST")
         found = COMMANDS.get(asked.lower())

@@ -33,6 +33,14 @@ def tagged_rows(request: Request) -> list[dict]:
     return rows
 
 
+def describe_resource(request: Request, row: dict) -> dict:
+    """Only the tags of machines say whose they are."""
+    if KINDS[request.params["resourcetype"].lower()] != ("machine",):
+        return {}
+    owner = {key: row[key] for key in ("account", "domainid", "domain") if key in row}
+    return {"resourcetype": request.params["resourcetype"], "resourceid": row["id"], **owner}
+
+
 @command("createTags", "job")
 def create_tags(request: Request) -> tuple:
     cloud, rows, tags = request.cloud, tagged_rows(request), request.maps("tags")
@@ -51,18 +59,8 @@ def create_tags(request: Request) -> tuple:
                     if any(have["key"].lower() == tag["key"].lower() for have in row["tags"]):
                         raise ApiError(530, f"tag {tag['key']} already on resource with id {row['id']}")
             for row in rows:
-                owner = {
-                    key: row[key] for key in ("account", "domainid", "domain", "projectid", "project") if key in row
-                }
                 row["tags"] += [
-                    {
-                        "key": tag["key"],
-                        "value": tag["value"],
-                        "resourcetype": request.params["resourcetype"],
-                        "resourceid": row["id"],
-                        **owner,
-                    }
-                    for tag in tags
+                    {"key": tag["key"], "value": tag["value"], **describe_resource(request, row)} for tag in tags
                 ]
             return {"success": True}
 

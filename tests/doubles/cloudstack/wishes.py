@@ -20,6 +20,7 @@ WRITES = (
     "disassociate",
     "enable",
     "replace",
+    "update",
 )
 
 

@@ -20,7 +20,10 @@ OFFERINGS = {
     "Small": (1, 2000, 1024),
     "Medium": (2, 2000, 2048),
     "Large": (4, 2000, 8192),
+    "Huge": (16, 1000, 2048),
 }
+# No host has more, so a larger machine fails to start.
+HOST_CPUS = 8
 # What an offering of any size says instead of a size: its limits, and what is fixed all the same.
 CUSTOM = {
     "Custom": {},
@@ -46,6 +49,7 @@ PROJECTS = ("blue", "green")
 USERS = (
     User("alice-key", "alice-secret", "alice", projects=("blue", "green")),
     User("bob-key", "bob-secret", "bob", projects=("blue",)),
+    User("carol-key", "carol-secret", "carol", domain_admin=True),
     User("admin-key", "admin-secret", "admin", admin=True, projects=PROJECTS),
 )
 
@@ -117,18 +121,15 @@ def populate(cloud: Cloud, basic_network: str | None = None) -> None:
                 row.update(fields)
         cloud.add("network", row)
     for user in USERS:
-        cloud.add(
-            "securitygroup",
-            {
-                "id": known_id("securitygroup", user.account),
-                "name": "default",
-                "description": "Default Security Group",
-                "ingressrule": [],
-                "egressrule": [],
-                "tags": [],
-                **owner_of(user.account),
-            },
-        )
+        add_default_group(cloud, owner_of(user.account))
+
+
+def add_default_group(cloud: Cloud, owner: dict) -> None:
+    row = {"id": known_id("securitygroup", owner.get("account") or owner["project"]), "name": "default", **owner}
+    cloud.add(
+        "securitygroup",
+        {**row, "description": "Default Security Group", "ingressrule": [], "egressrule": [], "tags": []},
+    )
 
 
 def add_users(cloud: Cloud) -> None:

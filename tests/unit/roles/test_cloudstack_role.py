@@ -118,6 +118,7 @@ def test_nothing_is_destroyed_without_the_users_word(play, double, confirm):
 
 def test_machines_go_although_the_key_is_lost(play, double, tmp_path):
     """Without the file of the public key nobody can tell whose the key pair is; the machines cost money."""
+    double.cloud.may_expunge = True
     double.add_machine("devtools", tags={"aurora_cluster": "aurora"})
     double.add_machine("web", tags={"aurora_cluster": "blue"})
     double.cloud.add("keypair", {"name": "aurora-cluster-aurora", "fingerprint": "00", "account": "alice"})
@@ -141,6 +142,7 @@ ISOLATED = {
 
 @pytest.mark.system
 def test_machines_in_an_isolated_network_come_go_and_are_told_of_meanwhile(play, double, sample, tmp_path):
+    double.cloud.may_expunge = True
     double.cloud.seconds["deployVirtualMachine"] = 2
     present, absent = tmp_path / "present.yml", tmp_path / "absent.yml"
     present.write_text(PRESENT)
@@ -278,3 +280,41 @@ def test_a_public_key_that_a_terminal_wrapped_is_refused_and_a_whole_one_read_as
     file.write_bytes(f"{PUBLIC_KEY}\r\n".encode(encoding))
     assert play(tmp_path / "present.yml", **machines).returncode == 0
     assert double.machine("m1")["_publickey"] == PUBLIC_KEY
+
+
+def add_zookeeper(double, **owner):
+    double.add_machine("zk", tags={"aurora_cluster": "aurora", "aurora_role": "zookeeper"}, **owner)
+
+
+@pytest.fixture
+def old_sample(sample, double):
+    """The inventory file of earlier releases, beside a project's cluster of the same name."""
+    add_zookeeper(double, project="green")
+    return Path(shutil.copy(ROOT / "tests/released/0.2.0/inventory/cloudstack/cloudstack.yml", sample))
+
+
+@pytest.mark.parametrize("playbook", ["preflight", "hosts"])
+def test_a_cluster_with_several_owners_is_refused(play, double, old_sample, playbook):
+    add_zookeeper(double)
+    old_sample.write_text(old_sample.read_text() + "hostvars_prefix: cs_\n")
+    done = play(f"playbooks/{playbook}.yml", ansible_ssh_executable="false")
+    assert done.returncode == 2
+    for text in (
+        "several owners",
+        "project green has zk-",
+        "account alice has zk-",
+        "aurora_cluster_several_owners=true",
+    ):
+        assert text in said(done)
+
+
+def test_the_line_and_the_variable_in_the_refusal_both_help(play, double, old_sample):
+    line = re.search("^owner: .*", (ROOT / "inventory/cloudstack/cloudstack.yml").read_text(), re.MULTILINE)[0]
+    refused = play("playbooks/provision.yml", "--check", ansible_ssh_executable="false")
+    assert refused.returncode == 2
+    assert "is not set, but project green has zk" in said(refused)
+    assert line in said(refused)
+    add_zookeeper(double)
+    assert play("playbooks/_parts/options.yml", aurora_cluster_several_owners="yes").returncode == 0
+    old_sample.write_text(f"{old_sample.read_text()}{line}\n")
+    assert play("playbooks/_parts/options.yml", instances_cloudstack_project="green").returncode == 0

@@ -79,7 +79,7 @@ def test_a_hardened_cloud_wants_posts_and_short_lives():
 @pytest.mark.parametrize(
     ("command", "params", "text"),
     [
-        ("destroyVirtualMachine", {"id": "{id}", "expunge": "true"}, "can be passed by Admin only"),
+        ("destroyVirtualMachine", {"id": "{id}", "expunge": "true"}, "permission for expunging"),
         (
             "createTags",
             {"resourceids": "{id}", "resourcetype": "UserVm", "tags[0].key": "owner", "tags[0].value": ""},
@@ -89,7 +89,6 @@ def test_a_hardened_cloud_wants_posts_and_short_lives():
 )
 def test_what_is_refused_in_the_job_only(command, params, text):
     with Double() as double:
-        double.cloud.may_expunge = False
         row = double.add_machine("web")
         params = {name: value.format(id=row["id"]) for name, value in params.items()}
         assert ask(double, "POST", command, **params) == 200

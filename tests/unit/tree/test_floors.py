@@ -68,7 +68,7 @@ def test_only_the_cards_are_keyed_by_component():
 
 
 def test_preflight_is_not_a_library():
-    """Its neighbours call preflight through three files. Code that both need is in plugin_utils or _inventory."""
+    """Its neighbours call preflight through these files. Code that both need is in plugin_utils or _inventory."""
     inside = "plugin_utils/_preflight/"
     used = {other for name, others in IMPORTS.items() if not name.startswith(inside) for other in others}
     assert {name.removeprefix(inside) for name in used if name.startswith(inside)} == {
@@ -76,4 +76,5 @@ def test_preflight_is_not_a_library():
         "cluster_problems",
         "machine_problems",
         "option_problems",
+        "owners",
     }

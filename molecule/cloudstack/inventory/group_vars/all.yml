@@ -16,7 +16,7 @@ instances_local_release: trixie # what the machines behind the double run
 instances_cloudstack_admin_cidrs: [127.0.0.1/32]
 instances_cloudstack_machines:
   - {name: control, groups: [zookeeper, mesos_master]}
-  - {name: agent, groups: [mesos_slave]}
+  - {name: "{{ agent_name | default('agent') }}", groups: [mesos_slave], offering: "{{ agent_offering | default('Medium') }}"}
   - {name: scheduler, groups: [aurora_scheduler, devtools]}
 
 # The double, its state and the user's key pair. The machines behind it are a set of local ones.

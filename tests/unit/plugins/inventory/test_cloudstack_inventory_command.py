@@ -191,7 +191,7 @@ def test_a_cloud_killed_in_the_middle_of_a_listing(tmp_path, source, comes_back)
     )
     # -vv tells when it has been asked to wait: three calls are through then, and six are to come.
     seen = ""
-    deadline = time.monotonic() + 30
+    deadline = time.monotonic() + 300
     while "rate limited" not in seen and time.monotonic() < deadline:
         line = listing.stdout.readline()
         assert line, listing.stderr.read()

@@ -30,6 +30,12 @@ def double():
 
 
 @pytest.fixture
+def expunging(double):
+    """A cloud that lets users expunge, so that nothing stays of a destroyed machine."""
+    double.cloud.may_expunge = True
+
+
+@pytest.fixture
 def logged(monkeypatch):
     """What the module writes to the machine's log."""
     lines: list[str] = []

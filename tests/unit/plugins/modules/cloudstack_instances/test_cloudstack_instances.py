@@ -15,7 +15,7 @@ def test_a_set_from_nothing_and_again(run, double):
     first = run(**wish("a", "b"))
     assert (first["failed"], first["changed"], first["deployed"]) == (False, True, ["a", "b"])
     row = double.machine("a")
-    assert (row["state"], row["keypair"], [group["name"] for group in row["securitygroup"]]) == (
+    assert (row["state"], row["keypairs"], [group["name"] for group in row["securitygroup"]]) == (
         "Running",
         "blue",
         ["blue"],
@@ -52,6 +52,7 @@ def test_jobs_run_side_by_side(run, double):
     assert run(**wish(*"abcdef"))["deployed"] == list("abcdef")
 
 
+@pytest.mark.usefixtures("expunging")
 def test_grow_and_shrink(run, double):
     run(**wish("a", "b"))
     grown = run(**wish("a", "b", "c"))
@@ -96,6 +97,7 @@ def test_a_machine_on_its_way_is_waited_for(run, double):
     assert "a: Skipped because the machine is still in state Migrating" in stuck["msg"]
 
 
+@pytest.mark.usefixtures("expunging")
 def test_a_failed_deployment_leaves_the_others_and_the_second_run_finishes(run, double):
     double.cloud.faults.append(Fault("deployVirtualMachine", name="b", text="No suitable host", code=533))
     first = run(**wish("a", "b", "c"))
@@ -187,6 +189,7 @@ def test_a_card_in_a_further_network_is_no_difference(run, double):
     assert (result["changed"], result["warnings"]) == (False, [])
 
 
+@pytest.mark.usefixtures("expunging")
 def test_only_what_is_ours_is_removed(run, double):
     double.add_machine("stranger", tags={"aurora_cluster": "green"})
     double.add_machine("untagged")
@@ -208,35 +211,33 @@ def test_only_what_is_ours_is_removed(run, double):
 
 @pytest.mark.parametrize(
     "refused",
-    [{"code": 530, "text": "Account does not have permission for expunging."}, {"code": 531, "where": "call"}],
+    [
+        {"code": 530, "text": "Parameter expunge can be passed by Admin only."},
+        {"code": 530, "text": "Account does not have permission for expunging."},
+        {"code": 531, "where": "call"},
+    ],
 )
-def test_an_account_that_may_not_expunge(run, double, refused):
-    double.cloud.may_expunge = False
+@pytest.mark.usefixtures("expunging")
+def test_an_account_whose_role_forbids_expunging(run, double, refused):
     run(**wish("a", "b"))
-    # The first machine is refused like this, the second one as the double does it.
-    double.cloud.faults.append(Fault("destroyVirtualMachine", **refused))
+    # A refusal that comes immediately spares the second machine the attempt.
+    double.cloud.faults.append(Fault("destroyVirtualMachine", times=1 if "where" in refused else 2, **refused))
     result = run(state="absent", **{**wish(), "machines": None})
     assert (result["failed"], result["destroyed"]) == (False, ["a", "b"])
     assert {row["state"] for row in double.cloud.rows["machine"]} == {"Destroyed"}
     warnings = " ".join(result["warnings"])
     assert warnings.count("not allowed to expunge") == 1
     assert "Keeping security group blue" in warnings
+    assert run(**wish("a", "b"))["deployed"] == ["a", "b"]
 
 
-def test_without_expunging_machines_are_purged_and_the_name_of_a_failed_one_is_taken(run, double):
-    double.cloud.may_expunge = False
-    double.cloud.faults.append(Fault("deployVirtualMachine", name="b"))
-    run(**wish("a", "b", "c"))
-    assert run(**wish("a", purge=True))["destroyed"] == ["c"]
-    assert "destroyed but not yet expunged" in run(**wish("a", "b"))["failed_parts"]["b"]
-
-
+@pytest.mark.usefixtures("expunging")
 def test_a_machine_that_cannot_be_destroyed_at_all(run, double):
     run(**wish("a"))
     text = "Account does not have permission for expunging."
     double.cloud.faults.append(Fault("destroyVirtualMachine", code=530, text=text, times=None))
     result = run(state="absent", cluster="blue")
-    assert (result["failed"], result["changed"], result["destroyed"]) == (True, False, [])
+    assert (result["failed"], result["changed"], result["destroyed"], names(double)) == (True, False, [], ["a"])
     assert double.cloud.calls["destroyVirtualMachine"] == 2
 
 

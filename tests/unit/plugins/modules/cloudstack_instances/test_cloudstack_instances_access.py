@@ -17,11 +17,12 @@ def test_the_key_pair_is_the_users(run, double):
     assert double.cloud.by_name("keypair", "blue") is row
 
 
+@pytest.mark.usefixtures("expunging")
 def test_a_key_that_is_registered_under_another_name_is_used_and_stays(run, double):
     run(**wish("a"))
     double.cloud.by_name("keypair", "blue")["name"] = "laptop"
     result = run(**wish("b"))
-    assert (result["failed"], result["deployed"], double.machine("b")["keypair"]) == (False, ["b"], "laptop")
+    assert (result["failed"], result["deployed"], double.machine("b")["keypairs"]) == (False, ["b"], "laptop")
     assert run(**wish("b"))["changed"] is False
     assert run(**{**wish("a"), "key_pair": {"name": "laptop"}})["failed"] is False
     assert run(**removal())["failed"] is False
@@ -35,6 +36,7 @@ def test_a_key_pair_that_is_asked_for_by_a_name_of_its_own_stays(run, double):
     assert names(double, "keypair") == ["laptop"]
 
 
+@pytest.mark.usefixtures("expunging")
 def test_two_clusters_of_one_user_share_the_key_and_keep_it_while_one_needs_it(run, double):
     run(**wish("a"))
     assert run(**wish("b", cluster="green"))["deployed"] == ["b"]
@@ -54,19 +56,18 @@ def test_two_clusters_of_one_user_share_the_key_and_keep_it_while_one_needs_it(r
 
 
 def test_a_group_that_stays_is_no_change(run, double):
-    double.cloud.may_expunge = False
     double.cloud.shows_destroyed = True
     run(**wish("a"))
     first = run(**removal())
     assert (first["changed"], first["destroyed"], first["diff"]["after"]) == (
         True,
         ["a"],
-        {"a": "absent", "key pair blue": "absent"},
+        {"a": "absent", "key pair blue": "absent", "instance group aurora-cluster-blue": "absent"},
     )
     for check_mode in (True, False):
         again = run(check_mode=check_mode, **removal())
         assert (again["failed"], again["changed"], again["diff"]) == (False, False, {"before": {}, "after": {}})
-        [warning] = again["warnings"]
+        warning, _remains = again["warnings"]
         assert "Keeping security group blue. Destroyed machines remain in the group" in warning
 
 
@@ -77,6 +78,7 @@ def test_an_administrator_who_sees_destroyed_machines_is_told_the_same(run, doub
     assert "Destroyed machines remain in the group" in warning
 
 
+@pytest.mark.usefixtures("expunging")
 def test_a_group_that_a_machine_of_others_is_in_stays_and_says_whose(run, double):
     run(**wish("a"))
     group = double.cloud.by_name("securitygroup", "blue")
@@ -90,19 +92,17 @@ def test_a_group_that_a_machine_of_others_is_in_stays_and_says_whose(run, double
 
 
 def test_a_group_that_destroyed_machines_hold_unseen_goes_once_they_are_expunged(run, double):
-    double.cloud.may_expunge = False
     run(**wish("a"))
     for _time in range(2):
         done = run(**removal())
         assert done["failed"] is False
-        assert "Keeping security group blue: Cannot delete group when it's in use by virtual machines. " in "".join(
-            done["warnings"]
-        )
+        assert "Keeping security group blue. Destroyed machines remain" in "".join(done["warnings"])
     double.cloud.rows["machine"].clear()
     assert run(**removal())["warnings"] == []
     assert double.cloud.by_name("securitygroup", "blue") is None
 
 
+@pytest.mark.usefixtures("expunging")
 def test_rules_by_which_a_group_lets_itself_out_go_as_well(run, double):
     run(**wish("a"))
     rule = {"ruleid": "1", "protocol": "all", "securitygroupname": "blue", "account": "alice"}
@@ -111,6 +111,7 @@ def test_rules_by_which_a_group_lets_itself_out_go_as_well(run, double):
     assert double.cloud.by_name("securitygroup", "blue") is None
 
 
+@pytest.mark.usefixtures("expunging")
 def test_a_group_that_a_rule_of_another_lets_in_is_told_with_its_name(run, double):
     run(**wish("a"))
     other = double.cloud.by_name("securitygroup", "default")
@@ -124,6 +125,7 @@ def test_a_group_that_a_rule_of_another_lets_in_is_told_with_its_name(run, doubl
 
 
 @pytest.mark.parametrize("command", ["listAffinityGroups", "listSecurityGroups", "listVolumes"])
+@pytest.mark.usefixtures("expunging")
 def test_a_listing_that_counts_what_belongs_to_its_rows_hides_none(run, double, command):
     """apache/cloudstack#4154"""
 

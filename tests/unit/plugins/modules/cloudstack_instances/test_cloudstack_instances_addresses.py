@@ -28,6 +28,7 @@ def reached(double):
 
 @pytest.mark.parametrize(("network", "kind", "place"), [("cluster", "network", "cluster"), ("tier", "vpc", "cloud")])
 @pytest.mark.parametrize(("method", "count"), [("static_nat", 3), ("port_forward", 1)])
+@pytest.mark.usefixtures("expunging")
 def test_the_source_nat_address_of_a_new_network(run, double, network, kind, place, method, count):
     double.cloud.by_name(kind, place)["_fresh"] = True
     wanted = isolated("a", "b", network=network, method=method)
@@ -40,8 +41,10 @@ def test_the_source_nat_address_of_a_new_network(run, double, network, kind, pla
 
     told = run(check_mode=True, **gone(method=method))
     done = run(**gone(method=method))
-    assert (done["failed"], done["warnings"], told["diff"]) == (False, [], done["diff"])
+    assert (done["failed"], done["warnings"], told["diff"]) == (False, told["warnings"], done["diff"])
     [kept] = double.cloud.rows["publicipaddress"]
+    [warning] = done["warnings"]
+    assert f"{kept['ipaddress']}, which may incur charges: a source NAT address" in warning
     assert (kept["issourcenat"], tags(kept)) == (True, {})
     assert double.cloud.rows["portforwardingrule"] == double.cloud.rows["firewallrule"] == []
     assert run(**gone(method=method))["changed"] is False

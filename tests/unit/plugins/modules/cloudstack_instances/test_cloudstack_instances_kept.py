@@ -72,7 +72,7 @@ def test_the_last_with_the_data_is_not_purged_for_a_machine_that_joins_its_group
 
 @pytest.mark.parametrize("mine", [True, False])
 def test_a_machine_that_can_be_recovered_is_told_as_such(run, double, mine):
-    double.cloud.may_expunge = False
+    double.cloud.faults.append(Fault("updateVirtualMachine", code=432, where="call"))
     double.cloud.shows_destroyed = True
     run(**wish("zk1", cluster="blue" if mine else "green"))
     run(**removal(cluster="blue" if mine else "green"))
@@ -87,7 +87,7 @@ def test_a_machine_that_can_be_recovered_is_told_as_such(run, double, mine):
 
 
 def test_a_destroyed_machine_in_another_network_is_in_nobodys_way(run, double):
-    double.cloud.may_expunge = False
+    double.cloud.faults.append(Fault("updateVirtualMachine", code=432, where="call"))
     double.cloud.shows_destroyed = True
     wanted = {"cluster": "blue", "machines": [machine("a", zone="advanced", networks=["storage"])]}
     run(**wanted)
@@ -96,6 +96,7 @@ def test_a_destroyed_machine_in_another_network_is_in_nobodys_way(run, double):
     assert run(**wanted)["deployed"] == ["a"]
 
 
+@pytest.mark.usefixtures("expunging")
 def test_what_a_cut_off_removal_left_goes_with_the_next(run, double):
     run(**wish("a", "b"))
     double.cloud.faults.append(Fault("destroyVirtualMachine", name="b", text="busy"))
@@ -110,5 +111,5 @@ def test_what_a_cut_off_removal_left_goes_with_the_next(run, double):
         [],
         [],
         [],
-        ["default", "default", "default"],
+        ["default"] * len(double.cloud.users),
     ]

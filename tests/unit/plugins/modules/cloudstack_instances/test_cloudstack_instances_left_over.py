@@ -52,6 +52,7 @@ def test_the_last_machine_takes_the_address_along(run, double):
     assert (done["failed"], done["destroyed"], double.cloud.rows["publicipaddress"]) == (False, ["a"], [])
 
 
+@pytest.mark.usefixtures("expunging")
 def test_a_cluster_goes_whole_though_its_access_is_not_named(run, double):
     run(**isolated("a", "b"))
     wanted = isolated(state="absent", machines=None, public_access=None)
@@ -73,6 +74,7 @@ def test_a_cluster_goes_whole_though_its_access_is_not_named(run, double):
         ("listPublicIpAddresses", "Public addresses"),
     ],
 )
+@pytest.mark.usefixtures("expunging")
 def test_what_cannot_be_looked_up_keeps_no_machine(run, double, command, left, code):
     double.add_machine("a", tags={"aurora_cluster": "blue"})
     double.cloud.faults.append(Fault(command, text="not for you", code=code, where="call", times=None))

@@ -49,6 +49,7 @@ def everything_is_gone(double):
 
 @pytest.mark.parametrize("network", ["cluster", "storage", "tier"])
 @pytest.mark.parametrize("method", ["port_forward", "static_nat"])
+@pytest.mark.usefixtures("expunging")
 def test_machines_are_reached_by_the_admins_alone_and_again_nothing_changes(run, double, network, method):
     wanted = isolated("a", "b", network=network, access={"method": method})
     told = run(check_mode=True, **wanted)
@@ -78,6 +79,7 @@ def test_machines_are_reached_by_the_admins_alone_and_again_nothing_changes(run,
     assert run(**gone(network=network, access={"method": method}))["changed"] is False
 
 
+@pytest.mark.usefixtures("expunging")
 def test_a_cluster_may_be_in_a_network_and_in_a_tier(run, double):
     wanted = isolated("a", "b")
     wanted["machines"][1]["networks"] = ["tier"]
@@ -89,6 +91,7 @@ def test_a_cluster_may_be_in_a_network_and_in_a_tier(run, double):
 
 
 @pytest.mark.parametrize("network", ["cluster", "tier"])
+@pytest.mark.usefixtures("expunging")
 def test_ids_that_only_listings_tell(run, double, network):
     made = ("associateIpAddress", "createEgressFirewallRule", "createNetworkACLList")
     jobs = set()
@@ -367,8 +370,8 @@ def test_an_address_that_cannot_be_tagged_is_named(run, double):
     assert f"Public IP address {address['ipaddress']} was acquired but could not be tagged" in result["msg"]
 
 
+@pytest.mark.usefixtures("expunging")
 def test_an_account_that_may_not_expunge_still_gives_addresses_back(run, double):
-    double.cloud.may_expunge = False
     run(**isolated("a"))
     assert run(**gone())["failed"] is False
     assert double.cloud.rows["publicipaddress"] == double.cloud.rows["portforwardingrule"] == []

@@ -28,7 +28,7 @@ def refused(run, double, text, **options):
         ({"zone": None, "template": ""}, "a: missing zone, template"),
         (
             {"least_memory": 1500},
-            "has only 1024 MB of memory, but 1500 MB is required. Offerings with enough memory: Large, Medium",
+            "has only 1024 MB of memory, but 1500 MB is required. Offerings with enough memory: Huge, Large, Medium",
         ),
         ({"networks": ["cluster"]}, "uses Basic networking, so networks cannot be selected"),
         ({"zone": "advanced"}, "does not support security groups"),
@@ -66,9 +66,9 @@ def test_bad_machines(run, double, fields, text):
 
 
 def test_all_problems_at_once(run, double):
-    machines = [machine("a", offering="Huge"), machine("b", offering="Huge"), machine("c", template="BSD")]
+    machines = [machine("a", offering="Giant"), machine("b", offering="Giant"), machine("c", template="BSD")]
     result = run(**{**wish(), "machines": machines})
-    assert "a, b: Offering 'Huge' not found" in result["msg"]
+    assert "a, b: Offering 'Giant' not found" in result["msg"]
     assert "c: " in result["msg"]
 
 

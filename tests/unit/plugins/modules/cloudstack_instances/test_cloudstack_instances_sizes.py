@@ -120,6 +120,7 @@ def test_sizes_that_cannot_be(run, double, fields, text):
     ("fields", "size"),
     [({"disk_offering": "Twenty"}, 20), ({"disk_offering": "Any size", "data_disk": 7}, 7)],
 )
+@pytest.mark.usefixtures("expunging")
 def test_a_data_disk_comes_and_goes_with_its_machine(run, double, fields, size):
     assert run(**one(**fields))["failed"] is False
     [disk] = [row for row in double.cloud.rows["volume"] if row["type"] == "DATADISK"]

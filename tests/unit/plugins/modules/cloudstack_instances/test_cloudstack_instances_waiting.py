@@ -58,6 +58,7 @@ def test_a_cloud_that_answers_nothing_more_is_left_alone(run, double, lose, monk
 
 
 @pytest.mark.usefixtures("idle_clock")
+@pytest.mark.usefixtures("expunging")
 def test_one_deadline_for_all_of_it(run, double):
     """The time is spent on a machine that has to go first; nothing new is begun after it."""
     run(**wish("b"))
@@ -136,6 +137,7 @@ def test_a_machine_on_its_way_is_told_as_well(run, double, logged):
 
 
 @pytest.mark.usefixtures("idle_clock")
+@pytest.mark.usefixtures("expunging")
 def test_a_machine_that_is_stuck_keeps_no_other_from_being_made_or_destroyed(run, double):
     run(**wish("a", "b"))
     double.machine("b")["state"] = "Stopping"
@@ -149,6 +151,7 @@ def test_a_machine_that_is_stuck_keeps_no_other_from_being_made_or_destroyed(run
     assert (gone["destroyed"], gone["failed_parts"].keys(), names(double)) == (["a", "c"], {"b"}, ["b"])
 
 
+@pytest.mark.usefixtures("expunging")
 def test_a_machine_that_is_stuck_is_not_waited_for_where_others_are_named(run, double):
     run(**wish("a", "b"))
     double.machine("b")["state"] = "Stopping"
