@@ -52,6 +52,17 @@ def _find_next_run(schedule: str, after: datetime) -> datetime | None:
     return datetime.fromisoformat(f"{times[-1]}+00:00") if times else None
 
 
+def _is_readable(directory: str, cluster: str) -> bool:
+    """Return whether this user can tell which backups a directory has. Only its owner can look into a backup."""
+    try:
+        for name in os.listdir(directory):
+            if re.fullmatch(re.escape(str(cluster)) + r"-\d{8}T\d{6}Z", name):
+                os.listdir(os.path.join(directory, name))
+    except OSError as error:
+        return not isinstance(error, PermissionError)
+    return True
+
+
 def read_timer(cluster: str) -> Timer | None:
     """Return the state of a cluster's timer, or None if this computer has no timer."""
     name = f"aurora-cluster-backup-{cluster}"
@@ -60,9 +71,7 @@ def read_timer(cluster: str) -> Timer | None:
         return None
     schedule, directory = calendar[1], _read_directory(read_text(f"{UNITS}/{name}.service"))
     log = f"See journalctl -u {name}"
-    # The timer may be another user's.
-    readable = os.access(directory, os.R_OK | os.X_OK)
-    backups = cluster_backups(directory, cluster) if readable else []
+    backups = cluster_backups(directory, cluster)
     if _run("systemctl", "is-failed", f"{name}.service").strip() == "failed":
         return Timer(schedule, f"FAILED. {log}", backups)
     if _run("systemctl", "is-active", f"{name}.timer").strip() in ("inactive", "failed"):
@@ -71,6 +80,8 @@ def read_timer(cluster: str) -> Timer | None:
     made = [datetime.strptime(backup[-16:], "%Y%m%dT%H%M%SZ").replace(tzinfo=timezone.utc) for backup in backups]
     due = _find_next_run(schedule, max([*made, datetime.fromtimestamp(os.path.getmtime(path), timezone.utc)]))
     if due and due + GRACE < datetime.now(timezone.utc):
+        if not _is_readable(directory, cluster):  # the timer may be another user's
+            return Timer(f"{schedule}, but this user cannot read its backups in {directory}", "", backups)
         problem = f"OVERDUE since {due:%F %R} UTC: found no newer backup in {directory}. {log}"
         return Timer(schedule, problem, backups)
     return Timer(schedule, "", backups)

@@ -45,3 +45,26 @@ def test_the_status_shows_the_timer(tmp_path, monkeypatch, service, timer, timer
     assert facts["Backup timer"].startswith(shown)
     assert (str(directory) in facts["Last backup"]) == bool(backup_hours)
     assert bool(status["backup_problem"]) == (shown != "runs daily")
+
+
+@pytest.mark.parametrize("closed", ["home", "home/backups", "home/backups/*"])
+def test_a_backup_of_another_user_is_not_overdue(tmp_path, monkeypatch, closed):
+    monkeypatch.chdir(tmp_path)
+    tmp_path.chmod(0o755)
+    monkeypatch.setattr(backup_timer, "UNITS", ".")
+    (tmp_path / "systemctl").symlink_to("/bin/true")
+    monkeypatch.setenv("PATH", f".:{os.defpath}")
+    unit = tmp_path / "aurora-cluster-backup-example.timer"
+    unit.with_suffix(".service").write_text(json.dumps('--extra-vars={"backup_directory": "home/backups"}'))
+    unit.write_text("OnCalendar=daily\n")
+    os.utime(unit, (time.time() - 100 * HOUR,) * 2)
+    backup = tmp_path / time.strftime("home/backups/example-%Y%m%dT%H%M%SZ", time.gmtime())
+    backup.mkdir(parents=True)
+    (backup / "manifest.json").touch()
+    next(tmp_path.glob(closed)).chmod(0o700)
+    os.setresuid(65534, 65534, 0)
+    try:
+        timer = backup_timer.read_timer("example")
+    finally:
+        os.setresuid(0, 0, 0)
+    assert (timer.problem, timer.schedule) == ("", "daily, but this user cannot read its backups in home/backups")
