@@ -1,5 +1,6 @@
 ---
 # Restarts daemons as they are, one member after another as site does: all of them, or -e restart_components=mesos_master,aurora_scheduler.
+# With -e restart_reinit=MACHINE only that member restarts. It moves its state aside, and copies the state of the others.
 - name: Check the options
   ansible.builtin.import_playbook: _parts/options.yml
 
@@ -14,6 +15,13 @@
         _run_choice: restart_components
         _run_choices: "{{ 'daemons' | aurora.cluster._components }}"
 
+    # Otherwise it would mean a restart of all members.
+    - name: Fail if restart_reinit is an empty list
+      ansible.builtin.fail:
+        msg: Nothing has been changed. restart_reinit is empty. Set it to the machine of the damaged member, or do not set it.
+      when: "'restart_reinit' | aurora.cluster._read == []"
+      run_once: true
+
 - name: Check the inventory and the machines
   ansible.builtin.import_playbook: preflight.yml
 
@@ -22,6 +30,8 @@
   vars:
     _run_components: "{{ __aurora_cluster_chosen }}"
     _run_restart: true
+    _run_recover:
+      reinit: "{{ ('restart_reinit' | aurora.cluster._read or []) | aurora.cluster._match_names(groups['all']) }}"
 
 - name: Follow changed addresses
   hosts: aurora_cluster

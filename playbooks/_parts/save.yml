@@ -76,6 +76,16 @@
           become: false
           run_once: true
 
+        - name: Ask the leading scheduler for its jobs # a restore names the running jobs that are not among them
+          aurora.cluster.aurora_reconciliation:
+            schedulers: "{{ [__sources.aurora_scheduler] | aurora.cluster.members(hostvars, 'aurora_scheduler') }}"
+            masters: "{{ [__sources.mesos_master] | aurora.cluster.members(hostvars, 'mesos_master') }}"
+          check_mode: true
+          register: __got_saved_jobs
+          failed_when: false # a single scheduler is saved while it is down, too
+          run_once: true
+          when: "'aurora_scheduler' in __sources and 'mesos_master' in __sources"
+
         - name: Save the leaders' state
           ansible.builtin.include_role:
             name: aurora.cluster._common
@@ -111,10 +121,11 @@
         - name: Write the manifest
           ansible.builtin.copy:
             dest: "{{ __part }}/manifest.json"
-            content: "{{ __sources | aurora.cluster.backup_manifest(hostvars, __got_files.results, __name, __now) | to_nice_json }}\n"
+            content: "{{ __sources | aurora.cluster.backup_manifest(hostvars, __got_files.results, __name, __now) | combine(__jobs) | to_nice_json }}\n"
             mode: "0600"
           vars:
             <<: *controller
+            __jobs: "{{ {'jobs': __got_saved_jobs.job_keys} if 'job_keys' in __got_saved_jobs else {} }}"
             __now: "{{ now(utc=true, fmt='%Y-%m-%dT%H:%M:%SZ') }}"
           delegate_to: localhost
           become: false

@@ -52,6 +52,12 @@ options:
     elements: str
     default: []
     version_added: 0.4.0
+  end_strays_of:
+    description: The host names under which the schedulers register with Mesos. Their tasks are ended if Aurora does not know them.
+    type: list
+    elements: str
+    default: []
+    version_added: 1.2.0
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes
 attributes:
@@ -88,6 +94,18 @@ jobs:
   description: The number of jobs, by role.
   returned: always
   type: dict
+job_keys:
+  description: Role, environment and name of each job.
+  returned: always
+  type: list
+  elements: str
+  version_added: 1.2.0
+strays:
+  description: The ids of the tasks that still run although Aurora does not know them. Empty without O(end_strays_of).
+  returned: always
+  type: list
+  elements: str
+  version_added: 1.2.0
 waited:
   description: How many seconds the module waited.
   returned: always
@@ -98,7 +116,7 @@ import http.client
 import time
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.aurora.cluster.plugins.module_utils._agents import maintenance, reconciliation
+from ansible_collections.aurora.cluster.plugins.module_utils._agents import maintenance, reconciliation, strays
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 from ansible_collections.aurora.cluster.plugins.module_utils._leader import Absent, Declined, Leader
 
@@ -117,14 +135,20 @@ def others(waiting: list, ignored: set) -> list:
     return [task for task in waiting if task.partition(" (")[0] not in ignored]
 
 
-def wait(leader: Leader, masters: list, timeout: float, ignored: set) -> dict:
+def wait(leader: Leader, masters: list, timeout: float, ignored: set, hostnames: list[str] | None = None) -> dict:
     """Return how many tasks there are, and which do not run when all do or the time is up. Raises what kept it from asking until then."""
-    began, compared = time.monotonic(), -AGAIN
+    began, compared, ended = time.monotonic(), -AGAIN, -AGAIN
     while True:
         waited = time.monotonic() - began
         last = waited + PAUSE > timeout
         try:
-            tasks, state = reconciliation.wanted(leader), maintenance.Mesos(masters).state()
+            tasks, mesos = reconciliation.wanted(leader), maintenance.Mesos(masters)
+            state = mesos.state()
+            # Aurora is asked again, because it may have started a task meanwhile.
+            unknown = strays.list_strays(state, hostnames, tasks + reconciliation.wanted(leader)) if hostnames else []
+            if timeout and unknown and waited - ended >= AGAIN:
+                strays.end_strays(leader, mesos, state, hostnames, unknown)
+                ended = waited
             there = reconciliation.running(state)
             if timeout and reconciliation.forgotten(tasks, there):
                 last = waited + PAUSE > max(timeout, reconciliation.gives_up_after(state) + REPLACED)
@@ -134,8 +158,8 @@ def wait(leader: Leader, masters: list, timeout: float, ignored: set) -> dict:
             left = others(reconciliation.waiting(tasks, there, {}), ignored)
             if left and last:
                 left = others(reconciliation.waiting(tasks, there, reconciliation.reasons(leader)), ignored)
-            if last or not left:
-                return {"tasks": len(tasks), "waiting": left, "waited": round(waited, 1)}
+            if last or not (left or unknown):
+                return {"tasks": len(tasks), "waiting": left, "strays": unknown, "waited": round(waited, 1)}
         except (
             Absent,
             OSError,
@@ -156,6 +180,7 @@ def main() -> None:
             "masters": {"type": "list", "elements": "dict", "required": True, "options": MEMBER},
             "timeout": {"type": "int", "default": 300},
             "ignored": {"type": "list", "elements": "str", "default": []},
+            "end_strays_of": {"type": "list", "elements": "str", "default": []},
         },
         supports_check_mode=True,
     )
@@ -163,8 +188,9 @@ def main() -> None:
     timeout = 0 if module.check_mode else module.params["timeout"]
     try:
         leader = Leader(module.params["schedulers"], PAUSE)
-        found = wait(leader, module.params["masters"], timeout, ignored)
+        found = wait(leader, module.params["masters"], timeout, ignored, module.params["end_strays_of"])
         found["jobs"] = reconciliation.jobs(leader)
+        found["job_keys"] = reconciliation.list_job_keys(leader)
     except (Absent, Declined, OSError, ValueError, http.client.HTTPException, maintenance.Refused) as error:
         module.fail_json(msg=str(error))
     module.exit_json(changed=False, **found)

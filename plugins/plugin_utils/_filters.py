@@ -34,6 +34,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import 
     backup,
     drill,
     replacement,
+    restore,
     status,
     summary,
 )
@@ -46,6 +47,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._packages import (
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import (
     deployed_secrets,
     hosts_of_plays,
+    losses,
     machine_updates,
     machines,
     ownership,
@@ -91,6 +93,11 @@ class FilterModule(Filters):
             "backup_sources": backup.backup_sources,
             "cluster_backups": backup.cluster_backups,
             "_restored": backup.restored,
+            "_describe_running": restore.describe_running,
+            "_describe_sources": restore.describe_sources,
+            "_running_tasks": restore.list_running,
+            "_without_hosts": restore.remove_hosts,
+            "_is_new_ensemble": losses.is_new_ensemble,
             "_balancer_certificates": balancer.balancer_certificates,
             "_watcher_settings": balancer.watcher_settings,
             "_certificate_files": balancer.list_certificate_files,

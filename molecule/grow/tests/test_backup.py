@@ -103,7 +103,7 @@ def test_a_timer_makes_backups(tmp_path):
 def test_a_backup_is_refused_over_live_jobs_if_it_is_damaged_and_without_the_clusters_name(backup, tmp_path):
     run = restore(backup)
     assert (run.status != 0, run.changes) == (True, {}), run.said
-    assert "These running tasks may be missing from the backup: www-data/prod/hello" in run.words
+    assert "Tasks are running. The backup has all their jobs" in run.words
 
     damaged = tmp_path / "damaged"
     damaged.mkdir()

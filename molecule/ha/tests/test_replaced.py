@@ -65,7 +65,7 @@ def test_a_majority_that_is_lost_comes_back_from_a_backup(tmp_path):
     assert THREE.play("playbooks/provision.yml", timeout=2400).status == 0
     run = THREE.play("site.yml")
     assert (run.status != 0, run.changes) == (True, {}), run.said
-    assert "but a new member must copy the state from a majority (2 members)" in run.words
+    assert "aurora.cluster.restore -e restore_from=one" in run.words
     meant = {"restore_from": str(backup), "restore_over_tasks": True, "aurora_cluster_confirm": "example"}
     run = THREE.play("playbooks/restore.yml", variables=meant, timeout=2400)
     assert run.status == 0, run.said

@@ -2,10 +2,18 @@
 # One member's turn, by the entry point `_run_step` of its role, or main. After a failure, no other member has a turn.
 - name: Update the member and report any failure
   block:
+    - name: Move the member's state aside
+      ansible.builtin.include_role:
+        name: aurora.cluster._common
+        tasks_from: set_aside
+      vars:
+        _common_component: "{{ _run_component }}"
+      when: inventory_hostname in __aurora_cluster_plan.recovery.set_aside[_run_component] | default([])
+
     - name: Update the member
       ansible.builtin.include_role:
         name: aurora.cluster.{{ _run_component }}
-        tasks_from: "{{ _run_step | default('main') }}"
+        tasks_from: "{{ 'main' if _run_component in __aurora_cluster_plan.recovery.reconfigured | default([]) else _run_step | default('main') }}"
         rolespec_validate: false # preflight has
   rescue:
     - name: Report the failure and how to roll back

@@ -28,6 +28,12 @@ def jobs(leader: Leader) -> dict[str, int]:
     return job_counts(leader.call("getJobs").get("configs", []))
 
 
+def list_job_keys(leader: Leader) -> list[str]:
+    """Return ROLE/ENVIRONMENT/NAME of each job."""
+    configs = leader.call("getJobs").get("configs", [])
+    return sorted({"{role}/{environment}/{name}".format_map(config["key"]) for config in configs})
+
+
 def job_counts(configs: Iterable[dict[str, Any]]) -> dict[str, int]:
     """Return role -> how many jobs it has in an answer to getJobs, where a job with tasks and a schedule may stand twice."""
     keys = {(config["key"]["role"], config["key"]["environment"], config["key"]["name"]) for config in configs}

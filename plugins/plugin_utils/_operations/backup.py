@@ -7,17 +7,21 @@ from __future__ import annotations
 import json
 import os
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import datetime, timezone
 
 from ansible_collections.aurora.cluster.plugins.module_utils._agents.reconciliation import job_counts
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import LEADING
 from ansible_collections.aurora.cluster.plugins.module_utils._look.scheduler_program import EMBEDDED, JAVA
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import quorum
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.restore import (
+    describe_sources,
+    list_missing_jobs,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.difference import unreadable
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import leads
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.recovery import needs_backup
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.resize import within
 
 MANIFEST = "manifest.json"
@@ -48,7 +52,7 @@ def backup_sources(groups: Mapping[str, list[str]], hostvars: Mapping) -> dict[s
 
 def cluster_backups(directory: str, cluster: str) -> list[str]:
     """Return the paths of a cluster's backups in a directory of the controller, the oldest first."""
-    names = os.listdir(directory) if os.path.isdir(directory) else []
+    names = os.listdir(directory) if os.path.isdir(directory) and os.access(directory, os.R_OK) else []
     ours = re.compile(re.escape(str(cluster)) + r"-\d{8}T\d{6}Z")
     found = [os.path.join(directory, name) for name in sorted(names) if ours.fullmatch(name)]
     return [path for path in found if os.path.isfile(os.path.join(path, MANIFEST))]
@@ -134,15 +138,11 @@ def backup_manifest(sources: Mapping[str, str], hostvars: Mapping, files: list[d
 
 
 def backup_components(chosen: list[str], groups: Mapping[str, list[str]], hostvars: Mapping) -> list[str]:
-    """Return the ensembles to restore from a backup: the chosen ensembles, and ensembles that have lost too much state to continue.
-
-    All members start together, so an empty member could become the leader of ZooKeeper or of the schedulers. The masters need only a
-    majority with state, because the registry is copied from a majority.
-    """
+    """Return the ensembles to restore from a backup: the chosen ensembles, and ensembles that have lost too much state to continue."""
 
     def goes_on(component: str) -> bool:
-        holding = [host for host in groups[component] if _seen(hostvars, host, component).get("state")]
-        return len(holding) >= (quorum(groups[component]) if component == "mesos_master" else len(groups[component]))
+        looks = {host: _seen(hostvars, host, component) for host in groups[component]}
+        return not needs_backup(component, looks, groups[component])
 
     return [
         component
@@ -210,11 +210,18 @@ def _tasks(reconciled: Mapping) -> str:
     return f"{len(waiting)} of {count} tasks are not running yet: {listed}"
 
 
-def restored(manifest: Mapping, members: Mapping, summary: object = None, reconciled: Mapping | None = None) -> str:
+def restored(
+    manifest: Mapping,
+    members: Mapping,
+    summary: object = None,
+    reconciled: Mapping | None = None,
+    running: Iterable[str] = (),
+) -> str:
     """Return a summary of what the restored cluster contains.
 
     members: as cluster_state returns them. summary: Aurora's reply to getJobs or getRoleSummary, if there is one.
-    reconciled: the result of aurora_reconciliation, if there is one.
+    reconciled: the result of aurora_reconciliation, if there is one. running: the names of the tasks before the restore.
+    After a restore from survivors, the manifest has only their names, as `sources`.
     """
     counts = [answer.get("nodes") for answer in members.get("zookeeper", {}).values() if answer["mode"] in LEADING]
     there = [f"{count} znodes" for count in counts if count is not None]
@@ -230,6 +237,12 @@ def restored(manifest: Mapping, members: Mapping, summary: object = None, reconc
     if jobs is not None:
         of_whom = ", ".join(f"{role}: {count}" for role, count in sorted(jobs.items()))
         there.append(f"{sum(jobs.values())} job{'s'[: sum(jobs.values()) != 1]}{of_whom and f' ({of_whom})'}")
-    has = f"RESTORED: the backup from {manifest['made']}. The cluster has {' and '.join(there) or 'the data from that backup'}."
+    source = f"the backup from {manifest['made']}" if "made" in manifest else describe_sources(manifest["sources"])
+    data = "the data from that backup" if "made" in manifest else "that state"
+    has = f"RESTORED: {source}. The cluster has {' and '.join(there) or data}."
+    if reconciled and "job_keys" in reconciled and (missing := list_missing_jobs(running, reconciled["job_keys"])):
+        has += f" These jobs ran before, and Aurora no longer has them: {', '.join(missing)}."
+    if reconciled and reconciled.get("strays"):
+        return has
     idle = reconciled is not None and reconciled.get("tasks") == 0
     return f"{has} {_tasks(reconciled or {})}" if jobs and not idle else has

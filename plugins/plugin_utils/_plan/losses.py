@@ -15,6 +15,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._components import 
 from ansible_collections.aurora.cluster.plugins.module_utils._look.scheduler_program import EMBEDDED
 from ansible_collections.aurora.cluster.plugins.module_utils._stored.history import History
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import resize
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.turns import is_healthy
 
 Looks = dict[str, dict[str, Any]]  # host -> what component_facts has seen of one component
 
@@ -40,10 +41,6 @@ class Loss:
 
 def get_history(seen: Mapping[str, Any]) -> History:
     return History(**seen.get("history") or {})
-
-
-def is_healthy(seen: Mapping[str, Any]) -> bool:
-    return bool(seen.get("answer") and seen["answer"]["healthy"])
 
 
 def _was_started(seen: Mapping[str, Any]) -> bool:

@@ -11,14 +11,16 @@
           rm -rf "$packed"
           mkdir "$packed"
           (
+            limit=0 # none
             if systemctl is-active --quiet "$unit"; then
+              limit=5
               trap 'systemctl kill --signal=SIGCONT "$unit"' EXIT
               trap 'exit 1' HUP INT PIPE TERM # else it would stand still for good when the connection breaks now
               systemctl kill --signal=SIGSTOP "$unit"
             fi
             index=0
             for directory in {{ _common_seen.directories | map('quote') | join(' ') }}; do
-              timeout 5 tar --create --sparse --file="$packed/$index.tar" --directory="$directory" --exclude='./replaced-*' --exclude=./myid . || {
+              timeout "$limit" tar --create --sparse --file="$packed/$index.tar" --directory="$directory" --exclude='./replaced-*' --exclude=./myid . || {
                 [ "$?" -ne 124 ] || # by timeout
                   echo "$directory could not be copied within 5 s, the longest that $unit may be paused. Back it up with a disk snapshot instead." >&2
                 exit 1

@@ -67,6 +67,7 @@ TASKS = {
     "roles/firewall/tasks/_change.yml": (2, NAMED),
     "roles/firewall/tasks/main.yml": (1, NAMED),
     "roles/mesos_slave/tasks/leave.yml": (1, STATE),
+    "roles/zookeeper/tasks/_initialise.yml": (1, "only the epoch of a server without data"),
 }
 # File -> why its code may overwrite or remove.
 CODE = {

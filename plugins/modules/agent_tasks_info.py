@@ -1,0 +1,61 @@
+#!/usr/bin/python
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: agent_tasks_info
+author: The aurora.cluster authors (!UNKNOWN)
+version_added: 1.2.0
+short_description: (internal) List the tasks that run on a Mesos agent
+description:
+  - Reads the agent's checkpoints, so it works without a master, and while the agent is stopped.
+options:
+  directory:
+    description: The agent's work directory.
+    type: path
+    required: true
+extends_documentation_fragment:
+  - ansible.builtin.action_common_attributes
+attributes:
+  check_mode:
+    support: full
+  diff_mode:
+    support: none
+  platform:
+    platforms: linux
+"""
+
+EXAMPLES = r"""
+- name: Find the running tasks
+  aurora.cluster.agent_tasks_info:
+    directory: /var/lib/mesos/agent
+"""
+
+RETURN = r"""
+tasks:
+  description: The name of each running task. Aurora names a task after its job.
+  returned: success
+  type: list
+  elements: str
+  sample: [www-data/prod/shop]
+"""
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
+from ansible_collections.aurora.cluster.plugins.module_utils._stored.agent import list_running_tasks
+
+
+@reported
+def main() -> None:
+    module = AnsibleModule(argument_spec={"directory": {"type": "path", "required": True}}, supports_check_mode=True)
+    try:
+        tasks = list_running_tasks(module.params["directory"])
+    except OSError as error:
+        module.fail_json(msg=f"Cannot tell which tasks run: {error}")
+    module.exit_json(changed=False, tasks=tasks)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,283 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Plan the ways back from lost state: a member joins again, or an ensemble gets a survivor's state. Other runs must not bury a survivor."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
+from ansible_collections.aurora.cluster.plugins.module_utils._look.scheduler_program import EMBEDDED
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import resize, states
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import (
+    Looks,
+    Loss,
+    count_quorum,
+    get_history,
+    judge_ensemble,
+)
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import (
+    REFUSED,
+    RESTART,
+    SAME,
+    TURN_JOIN,
+    TURN_START,
+)
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.turns import is_healthy
+
+Rows = list[dict[str, Any]]
+Groups = Mapping[str, list[str]]
+FROM_BACKUP = "Restore a backup: ansible-playbook aurora.cluster.restore -e restore_from=DIRECTORY"
+
+
+@dataclass
+class Request:
+    """What the operator has asked for."""
+
+    reinit: list[str] = field(default_factory=list)  # restart_reinit
+    survivor: str = ""  # restore_from, if it names a machine
+    components: list[str] = field(default_factory=list)  # restore_components
+    gone: list[str] = field(default_factory=list)  # restore_gone
+
+
+@dataclass
+class Recovery:
+    """The orders for the plays."""
+
+    sources: dict[str, str] = field(default_factory=dict)  # ensemble -> the member whose state all members get
+    set_aside: dict[str, list[str]] = field(default_factory=dict)  # ensemble -> the members that begin without state
+    reconfigured: list[str] = field(default_factory=list)  # ensembles in which such a member lacks a directory or myid
+    majority_lost: bool = False  # in any ensemble, before a restore
+    refusals: list[str] = field(default_factory=list)
+
+
+def _describe_loss(loss: Loss) -> str:
+    emptied = [f"{host} has lost its state" for host in loss.emptied]
+    return ", ".join(emptied + [f"{host} cannot read its state ({file})" for host, file in loss.damaged.items()])
+
+
+def _explain_lost_majority(loss: Loss) -> str:
+    from_survivor = (
+        "If a data disk is not mounted, mount it. Otherwise restore the state from the newest survivor: "
+        f"ansible-playbook aurora.cluster.restore -e restore_from={loss.newest}"
+    )
+    remedy = from_survivor if loss.newest else FROM_BACKUP
+    return f"no quorum holds the cluster's data: {_describe_loss(loss)}. {remedy}"
+
+
+def _add_reason(rows: Rows, component: str, hosts: list[str], reason: str) -> None:
+    for row in rows:
+        if row["component"] == component and row["host"] in hosts and row["state"] != REFUSED:
+            row["reason"] += f"; {reason}"
+
+
+def _find_reinit_obstacle(component: str, host: str, looks: Looks, group: list[str], named: list[str]) -> str:
+    """Return why a member must not give up its state; "" if it may."""
+    if len(group) == 1:
+        return f"{host} is the only member, so it has nobody to copy the state from. {FROM_BACKUP}"
+    loss = judge_ensemble(component, looks, group)
+    if loss.majority_lost:
+        return _explain_lost_majority(loss)
+    others = [other for other in group if other not in named]
+    holders = [other for other in others if other in looks and other not in loss.lost and is_healthy(looks[other])]
+    if len(holders) < (quorum := count_quorum(component, looks, group)):
+        if len(others) < quorum:
+            remedy = "Name fewer machines in restart_reinit."
+        elif unseen := [other for other in others if other not in looks]:
+            remedy = f"Include {', '.join(unseen)} in --limit."
+        else:
+            remedy = "Run aurora.cluster.status, and fix the other members first."
+        found = f"only {', '.join(holders)}" if holders else "none"
+        return f"restart_reinit needs {quorum} other members that serve and hold the cluster's data, but found {found}. {remedy}"
+    # A replica can have one entry that no quorum has accepted. A running replica may have got more since the others' look.
+    newest = max(get_history(looks[other]).position for other in holders)
+    if component != "zookeeper" and not looks[host]["answer"] and get_history(looks[host]).position > newest + 1 > 1:
+        return (
+            f"its log is longer than the logs of {', '.join(holders)}, so they do not hold all of the cluster's data."
+        )
+    return resize.within(looks[host]["directories"])
+
+
+def _lacks_own_files(seen: Mapping[str, Any]) -> bool:
+    """Return whether a data directory, or a file that the role writes into it, is missing or wrong."""
+    directories = tuple(f"{directory.rstrip('/')}/" for directory in seen["directories"])
+    return any(f"{path}/".startswith(directories) for daemon in seen["daemons"].values() for path in daemon["differs"])
+
+
+def _check_reinit_names(looks: dict[str, Looks], groups: Groups, named: list[str]) -> list[str]:
+    if not set(looks) <= set(ENSEMBLES):
+        return [f"restart_reinit needs restart_components with one or more of {', '.join(ENSEMBLES)}, and no others."]
+    refusals = []
+    for component, inspected in looks.items():
+        group = groups.get(component, [])
+        for host in named:
+            if host not in group:
+                refusals.append(
+                    f"restart_reinit names {host}, which is not in the group {component} ({', '.join(group)})."
+                )
+            elif host not in inspected:
+                refusals.append(f"restart_reinit names {host}, but --limit leaves it out.")
+    return refusals
+
+
+def _plan_reinit(rows: Rows, looks: dict[str, Looks], groups: Groups, named: list[str]) -> Recovery:
+    recovery = Recovery(refusals=_check_reinit_names(looks, groups, named))
+    for row in rows:
+        component, host = row["component"], row["host"]
+        if recovery.refusals or host not in named:
+            row.update(state=SAME, reason="", turn="")
+            continue
+        seen = looks[component][host]
+        obstacle = _find_reinit_obstacle(component, host, looks[component], groups[component], named)
+        if not obstacle and _lacks_own_files(seen):
+            obstacle = " ".join(states.changed_identity({**seen, "state": True}, True, "")[0])
+            recovery.reconfigured.append(component)
+            row["reason"] += "" if row["state"] == REFUSED else "; will get the inventory's settings"
+        if obstacle:
+            row.update(state=REFUSED, reason=obstacle, turn="")
+        elif row["state"] != REFUSED:
+            row["turn"] = TURN_JOIN
+            recovery.set_aside.setdefault(component, []).append(host)
+    return recovery
+
+
+def needs_backup(component: str, looks: Looks, group: list[str]) -> bool:
+    """Return whether the restore of a backup must include an ensemble, because it has lost too much state to continue.
+
+    All members start together, so an empty member could become the leader of ZooKeeper or of the schedulers. The masters need only a
+    majority with state, because the registry is copied from a majority.
+    """
+    holding = [host for host in group if looks.get(host, {}).get("state")]
+    needed = resize.majority(len(group)) if component == "mesos_master" else len(group)
+    return len(holding) < needed or judge_ensemble(component, looks, group).majority_lost
+
+
+def _check_gone(looks: dict[str, Looks], groups: Groups, request: Request) -> list[str]:
+    """Return refusals unless each machine with a daemon is either in the run or confirmed as gone."""
+    if request.gone and not request.survivor:
+        return [
+            "restore_gone works only if restore_from names a machine. For a backup, replace the lost machines first."
+        ]
+    left_out = {host for component in looks for host in groups.get(component, []) if host not in looks[component]}
+    refusals = []
+    if unconfirmed := sorted(left_out.difference(request.gone)):
+        refusals.append(f"--limit leaves out {', '.join(unconfirmed)}. Leave out only the machines in restore_gone.")
+    if present := [host for host in request.gone if host not in left_out]:
+        refusals.append(
+            f"restore_gone names {', '.join(present)}. Name only machines of the cluster that --limit leaves out."
+        )
+    for component in ENSEMBLES:
+        if (group := groups.get(component)) and len(looks[component]) < count_quorum(
+            component, looks[component], group
+        ):
+            refusals.append(f"{component}: too few members are left for a quorum. Replace the lost machines first.")
+    return refusals
+
+
+def _choose_source(loss: Loss, looks: Looks, named: str) -> str:
+    """Return the newest survivor. Of several, prefer the named machine."""
+    if named in loss.survivors and get_history(looks[named]).position == get_history(looks[loss.newest]).position:
+        return named
+    return loss.newest
+
+
+def _check_survivor(named: str, sources: Mapping[str, str], losses: Mapping[str, Loss], serving: bool) -> list[str]:
+    if named in sources.values():
+        return []
+    for component, source in sources.items():
+        has = f"an older state of {component} than {source}" if named in losses[component].survivors else ""
+        return [
+            f"restore_from names {named}, which has {has or f'no usable state of {component}'}. Use -e restore_from={source}."
+        ]
+    # After an interrupted restore, all members have the state and only need to start.
+    if serving or not any(named in loss.survivors for loss in losses.values()):
+        return [
+            f"No ensemble has lost its majority, so there is nothing to restore from {named}. Run aurora.cluster.status."
+        ]
+    return []
+
+
+def _plan_restore(looks: dict[str, Looks], groups: Groups, request: Request) -> Recovery:
+    recovery = Recovery(refusals=_check_gone(looks, groups, request))
+    if recovery.refusals:
+        return recovery
+    losses = {
+        name: judge_ensemble(name, looks[name], groups[name], request.gone) for name in ENSEMBLES if groups.get(name)
+    }
+    recovery.majority_lost = any(loss.majority_lost for loss in losses.values())
+    unserved = []
+    for component, loss in losses.items():
+        group = groups[component]
+        members = {host: seen for host, seen in looks[component].items() if host in group}
+        if sum(map(is_healthy, members.values())) < resize.majority(len(group)):
+            unserved.append(component)
+        if not request.survivor and (component in request.components or needs_backup(component, members, group)):
+            continue
+        obstacle = ""
+        if not loss.majority_lost:
+            recovery.set_aside[component] = [
+                host for host in loss.lost if host in loss.damaged or members.get(host, {}).get("state")
+            ]
+        elif not loss.newest:
+            obstacle = _explain_lost_majority(loss)
+        elif unread := [host for host, seen in members.items() if get_history(seen).votes is None]:
+            obstacle = f"cannot tell how new the state of {', '.join(unread)} is. {FROM_BACKUP}"
+        elif outside := states.too_many(members, group, list(states.still_there(component, looks, group))):
+            obstacle = f"{outside}. Stop the members outside the group, wait a minute, and run this again."
+        else:
+            obstacle = resize.directory_mismatch(members)
+            recovery.sources[component] = _choose_source(loss, members, request.survivor)
+        if obstacle:
+            recovery.refusals.append(f"{component}: {obstacle}")
+    if request.survivor and not recovery.refusals:
+        recovery.refusals = _check_survivor(request.survivor, recovery.sources, losses, serving=not unserved)
+    return recovery
+
+
+def _protect_survivors(rows: Rows, looks: dict[str, Looks], groups: Groups) -> None:
+    """Refuse each member of a lost majority. It could not join, and together they could outvote the survivor."""
+    for component in ENSEMBLES:
+        loss = judge_ensemble(component, looks.get(component, {}), groups.get(component, []))
+        if loss.majority_lost and loss.newest:
+            for row in rows:
+                if row["component"] == component and row["host"] in loss.lost:
+                    row.update(state=REFUSED, reason=_explain_lost_majority(loss), turn="")
+
+
+def _plan_empty_zookeeper(rows: Rows, looks: dict[str, Looks], group: list[str]) -> None:
+    """Start ZooKeeper without data if all its servers were emptied, because they do not elect a leader by themselves."""
+    servers = looks.get("zookeeper", {})
+    if len(group) < 2 or judge_ensemble("zookeeper", servers, group).emptied != list(group):
+        return
+    held_jobs = any(seen.get("kind") == EMBEDDED for seen in looks.get("aurora_scheduler", {}).values())
+    for row in rows:
+        if row["component"] != "zookeeper" or row["host"] not in group or row["state"] == REFUSED:
+            continue
+        if held_jobs:
+            reason = "has lost its state, with all jobs. To start without them, run aurora.cluster.zookeeper, and reboot the agents to end their tasks."
+            row.update(
+                state=REFUSED, reason=f"{reason} To keep them, restore a backup (aurora.cluster.restore).", turn=""
+            )
+        elif not is_healthy(servers[row["host"]]):
+            state = RESTART if row["state"] == SAME else row["state"]
+            row.update(state=state, reason="has lost its state, and will start without data", turn=TURN_START)
+
+
+def plan_recovery(rows: Rows, looks: dict[str, Looks], groups: Groups, operation: str, request: Request) -> Recovery:
+    """Change the rows for what is lost and for what the operator has asked, and return the orders for the plays."""
+    recovery = Recovery()
+    if request.reinit:
+        recovery = _plan_reinit(rows, looks, groups, request.reinit)
+    elif operation == "restore":
+        recovery = _plan_restore(looks, groups, request)
+    elif operation != "replace":  # that operation empties the schedulers itself
+        _protect_survivors(rows, looks, groups)
+        _plan_empty_zookeeper(rows, looks, groups.get("zookeeper", []))
+    for component, hosts in recovery.set_aside.items():
+        _add_reason(rows, component, hosts, "will move its state aside, and copy the state of the others")
+    for component, source in recovery.sources.items():
+        others = [host for host in groups[component] if host != source]
+        _add_reason(rows, component, others, f"will get the state of {source}")
+    return recovery

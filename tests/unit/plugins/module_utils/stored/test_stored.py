@@ -1,0 +1,94 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a member's files say. Mesos 1.11 and ZooKeeper 3.8 wrote samples.tar.gz; ZooKeeper's log is truncated, as after a power cut."""
+
+from __future__ import annotations
+
+import os
+import random
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+from ansible_collections.aurora.cluster.plugins.module_utils._stored.agent import list_running_tasks
+from ansible_collections.aurora.cluster.plugins.module_utils._stored.history import History, read_history
+
+COMPONENT = {"logged": "mesos_master", "compacted": "mesos_master", "initialised": "aurora_scheduler"}
+
+
+@pytest.fixture
+def samples(tmp_path):
+    subprocess.run(["tar", "-xzof", Path(__file__).with_name("samples.tar.gz"), "-C", tmp_path], check=True)
+    return tmp_path
+
+
+def read(samples, path):
+    name = Path(path).parts[0]
+    return read_history(COMPONENT.get(name, name), [str(samples / name)])
+
+
+@pytest.mark.parametrize(("name", "position"), [("logged", 9), ("compacted", 9), ("initialised", 0)])
+def test_a_replica_tells_its_length(samples, name, position):
+    assert read(samples, name) == History(votes=True, written=position > 0, position=position)
+
+
+def test_a_replica_that_has_only_created_its_files_does_not_vote(samples):
+    (samples / "logged/replicated_log/000004.log").write_bytes(b"")
+    assert read(samples, "logged") == History(votes=False)
+
+
+def test_half_written_files_of_a_crash_are_no_damage(samples):
+    (samples / "compacted/replicated_log/000012.ldb").write_bytes(b"half")
+    (samples / "zookeeper/version-2/snapshot.100000099").write_bytes(b"ZKSN half")
+    assert read(samples, "compacted").position == 9
+    server = read(samples, "zookeeper")
+    assert (server.votes, server.damaged, server.epoch, server.first[0]) == (True, "", 1, 0x100000001)
+    assert server.first[0] < server.last[0] == server.position < 0x100000099
+
+
+@pytest.mark.parametrize("content", [b"", b"ZKLG\0\0\0\2", b"\xff" * 100])
+@pytest.mark.parametrize(
+    "path",
+    [
+        "compacted/replicated_log/CURRENT",
+        "compacted/replicated_log/MANIFEST-000006",
+        "compacted/replicated_log/000011.ldb",
+        "zookeeper/version-2/log.100000001",
+        "zookeeper/version-2/acceptedEpoch",
+        "zookeeper/version-2/snapshot.0",
+    ],
+)
+def test_a_damaged_file_is_named(samples, path, content):
+    (samples / path).write_bytes(content)
+    assert (samples / path).match(read(samples, path).damaged)
+
+
+def test_no_damage_stops_the_look(samples):
+    chance, found = random.Random(1), set()
+    for path in sorted(path for path in samples.rglob("*") if path.is_file() and path.stat().st_size):
+        whole = path.read_bytes()
+        for _round in range(15):
+            at = chance.randrange(len(whole))
+            path.write_bytes(whole[:at] + chance.randbytes(4) + chance.choice([b"", whole[at + 4 :]]))
+            found.add(bool(read(samples, path.relative_to(samples)).damaged))
+        path.write_bytes(whole)
+    assert found == {True, False}
+
+
+def test_an_emptied_server_votes_only_in_a_new_ensemble(samples):
+    shutil.rmtree(samples / "zookeeper/version-2")
+    assert read(samples, "zookeeper") == History(votes=False)
+    (samples / "zookeeper/initialize").touch()
+    assert read(samples, "zookeeper") == History(votes=True)
+
+
+def test_only_tasks_with_a_living_executor_run(tmp_path):
+    for name, pid in {"a/b/runs": os.getpid(), "a/b/dead": 2**23}.items():
+        run = tmp_path / f"meta/slaves/latest/frameworks/f/executors/{pid}/runs/latest"
+        (run / "tasks/id").mkdir(parents=True)
+        (run / "tasks/id/task.info").write_bytes(b"\x0a\0\0\0\x0a\x08" + name.encode())
+        (run / "pids").mkdir()
+        (run / "pids/forked.pid").write_text(str(pid))
+    assert list_running_tasks(str(tmp_path)) == ["a/b/runs"]
+    (tmp_path / "meta/boot_id").write_text("an earlier boot")
+    assert list_running_tasks(str(tmp_path)) == []

@@ -1,0 +1,198 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Who holds an ensemble's data, and what a run may do when members have lost it."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import losses, recovery, states
+from members import GROUP, fresh, member
+
+ZOOKEEPER, MASTER, SCHEDULER = "zookeeper", "mesos_master", "aurora_scheduler"
+EPOCH = 2**32
+each_ensemble = pytest.mark.parametrize("component", [ZOOKEEPER, MASTER, SCHEDULER])
+
+
+def stored(component, mode, **history):
+    seen = member(component, mode, history=history, unit_active=mode != "down")
+    seen["settings"]["native_log_quorum_size"] = "2"
+    return seen
+
+
+def holder(component, mode="follower", position=50, **history):
+    return stored(component, mode, votes=True, written=True, position=position, **history)
+
+
+def emptied(component):
+    return stored(component, "none", votes=False)
+
+
+def damaged(component):
+    return stored(component, "down", votes=False, damaged="/data/file")
+
+
+def new(component):
+    return fresh(component, history={"votes": False})
+
+
+def server(mode, first, last):
+    return holder(ZOOKEEPER, mode, last[0], epoch=last[0] // EPOCH, first=first, last=last)
+
+
+def judge(component, *members):
+    return losses.judge_ensemble(component, dict(zip(GROUP, members)), GROUP)
+
+
+def plan(ensembles, operation="", restart=False, **request):
+    """Return the turns, the orders, and the text of all refusals."""
+    looks = {component: dict(zip(GROUP, members)) for component, members in ensembles.items()}
+    groups = dict.fromkeys(looks, GROUP)
+    rows = states.plan(looks, groups, operation, dict.fromkeys(looks, "requested") if restart else None)
+    orders = recovery.plan_recovery(rows, looks, groups, operation, recovery.Request(**request))
+    refusals = orders.refusals + [row["reason"] for row in rows if row["state"] == "refused"]
+    return [row["turn"] for row in rows], orders, " ".join(refusals)
+
+
+def reinit(component, *members, named=("a",)):
+    return plan({component: members}, restart=True, reinit=list(named))
+
+
+@each_ensemble
+@pytest.mark.parametrize("lose", [emptied, damaged, new])
+def test_two_lost_members_are_a_lost_majority_and_one_is_not(component, lose):
+    one = judge(component, holder(component), holder(component, position=51), lose(component))
+    assert (one.lost, one.majority_lost, one.newest) == (["c"], False, "b")
+    two = judge(component, holder(component, "none"), lose(component), lose(component))
+    assert (two.lost, two.majority_lost, two.newest) == (["b", "c"], True, "a")
+
+
+@pytest.mark.parametrize("unknown", [{}, stored(MASTER, "down", votes=None)])
+def test_a_member_that_cannot_be_read_is_not_lost(unknown):
+    assert judge(MASTER, holder(MASTER), unknown, unknown).lost == []
+
+
+@pytest.mark.parametrize("component", [ZOOKEEPER, MASTER])
+def test_an_interrupted_first_run_has_lost_nothing(component):
+    assert judge(component, stored(component, "none", votes=True), new(component), new(component)).lost == []
+
+
+def test_the_newcomers_of_a_resize_have_lost_nothing():
+    alone = holder(MASTER, "leader")
+    alone["settings"]["quorum"] = "1"
+    assert judge(MASTER, alone, new(MASTER), new(MASTER)).lost == []
+
+
+@pytest.mark.parametrize(
+    "anew",
+    [
+        stored(ZOOKEEPER, "follower", votes=True, epoch=1),
+        server("follower", [EPOCH + 1, 900], [EPOCH + 70, 950]),
+        server("follower", [EPOCH + 1, 900], [9 * EPOCH + 1, 950]),
+        server("down", [EPOCH + 1, 900], [9 * EPOCH + 1, 950]),
+    ],
+)
+def test_emptied_servers_that_have_elected_a_leader_do_not_hold_the_data(anew):
+    survivor = server("none", [EPOCH + 1, 100], [3 * EPOCH + 5, 800])
+    loss = judge(ZOOKEEPER, survivor, anew, anew)
+    assert (loss.emptied, loss.newest) == (["b", "c"], "a")
+    assert "restore_from=a" in reinit(ZOOKEEPER, survivor, anew, anew)[2]
+
+
+def test_a_server_that_was_down_for_long_is_only_behind():
+    current = server("follower", [7 * EPOCH + 1, 900], [9 * EPOCH + 1, 950])
+    assert judge(ZOOKEEPER, server("down", [EPOCH + 1, 100], [3 * EPOCH, 800]), current, current).lost == []
+
+
+def test_only_the_servers_of_a_new_ensemble_may_vote_without_data():
+    empty, wiped = new(ZOOKEEPER), member(ZOOKEEPER, "none", state=False)
+    assert losses.is_new_ensemble([empty, empty, empty], GROUP)
+    assert not losses.is_new_ensemble([holder(ZOOKEEPER), empty, empty], GROUP)
+    assert not losses.is_new_ensemble([wiped, wiped], GROUP)  # --limit hides the survivor
+
+
+@each_ensemble
+@pytest.mark.parametrize("lose", [emptied, damaged, new])
+@pytest.mark.parametrize("restart", [False, True])
+def test_site_and_restart_leave_a_survivor_alone(component, lose, restart):
+    members = [lose(component), holder(component, "none"), lose(component)]
+    assert "-e restore_from=b" in plan({component: members}, restart=restart)[2]
+
+
+@each_ensemble
+def test_only_the_named_member_gives_up_its_state(component):
+    members = [damaged(component), holder(component), holder(component, "leader")]
+    turns, orders, refused = reinit(component, *members)
+    assert (turns, orders.set_aside, orders.reconfigured, refused) == (["join", "", ""], {component: ["a"]}, [], "")
+    assert plan({component: members})[1].set_aside == {}
+
+
+@pytest.mark.parametrize(
+    ("members", "named", "words"),
+    [
+        ([damaged(MASTER), holder(MASTER), holder(MASTER, "down")], "a", "but found only b"),
+        ([damaged(MASTER), holder(MASTER), holder(MASTER)], "b", "but found only c"),
+        ([damaged(MASTER)], "a", "Include b, c in --limit"),
+        ([holder(MASTER)] * 3, "ab", "Name fewer machines"),
+        ([holder(MASTER)] * 3, "x", "not in the group mesos_master"),
+        ([holder(MASTER, "down", 90), holder(MASTER), holder(MASTER)], "a", "its log is longer"),
+    ],
+)
+def test_a_member_keeps_its_state_without_a_quorum_that_holds_the_data(members, named, words):
+    _turns, orders, refused = reinit(MASTER, *members, named=named)
+    assert words in refused
+    assert orders.set_aside == {}
+
+
+def test_a_lone_member_keeps_its_state():
+    looks, groups = {MASTER: {"a": damaged(MASTER)}}, {MASTER: ["a"]}
+    rows = states.plan(looks, groups, "", {MASTER: "requested"})
+    assert recovery.plan_recovery(rows, looks, groups, "", recovery.Request(reinit=["a"])).set_aside == {}
+    assert "a is the only member" in rows[0]["reason"]
+
+
+def test_each_lost_ensemble_gets_its_own_survivor_and_the_others_keep_their_state():
+    ensembles = {
+        ZOOKEEPER: [holder(ZOOKEEPER, "none"), emptied(ZOOKEEPER), new(ZOOKEEPER)],
+        MASTER: [damaged(MASTER), holder(MASTER, "none"), new(MASTER)],
+        SCHEDULER: [holder(SCHEDULER, "none"), holder(SCHEDULER, "none"), new(SCHEDULER)],
+    }
+    _turns, orders, refused = plan(ensembles, "restore", survivor="a")
+    assert (orders.sources, refused) == ({ZOOKEEPER: "a", MASTER: "b"}, "")
+    assert not any(orders.set_aside.values())
+
+
+@pytest.mark.parametrize(
+    ("members", "gone", "words"),
+    [
+        ([emptied(MASTER), holder(MASTER, "none"), emptied(MASTER)], [], "Use -e restore_from=b"),
+        ([stored(MASTER, "none", votes=True), damaged(MASTER), damaged(MASTER)], [], "Restore a backup"),
+        ([holder(MASTER)] * 3, [], "No ensemble has lost its majority"),
+        ([holder(MASTER, "none"), emptied(MASTER)], [], "--limit leaves out c"),
+        ([holder(MASTER, "none")], ["b", "c"], "too few members are left"),
+        ([holder(MASTER)] * 3, ["b", "c"], "restore_gone names b, c"),
+    ],
+)
+def test_a_restore_from_the_wrong_machine_is_refused(members, gone, words):
+    assert words in plan({MASTER: members}, "restore", survivor="a", gone=gone)[2]
+
+
+def test_a_machine_that_is_confirmed_as_gone_counts_as_lost():
+    members = [holder(MASTER, "none"), emptied(MASTER)]
+    _turns, orders, refused = plan({MASTER: members}, "restore", survivor="a", gone=["c"])
+    assert (orders.sources, refused) == ({MASTER: "a"}, "")
+
+
+def test_an_interrupted_restore_continues_without_a_second_copy():
+    turns, orders, refused = plan({MASTER: [holder(MASTER, "down")] * 3}, "restore", survivor="a")
+    assert (turns, orders.sources, refused) == (["still"] * 3, {}, "")
+
+
+def test_a_backup_replaces_the_registry_of_masters_that_have_started_empty():
+    looks = dict(zip(GROUP, [holder(MASTER, "none"), emptied(MASTER), emptied(MASTER)]))
+    assert recovery.needs_backup(MASTER, looks, GROUP)
+
+
+@pytest.mark.parametrize(("kind", "turn"), [("java", "start"), ("embedded", "")])
+def test_an_emptied_zookeeper_starts_without_data_only_if_it_held_no_jobs(kind, turn):
+    schedulers = [{**holder(SCHEDULER, "none"), "kind": kind}] * 3
+    turns, _orders, refused = plan({ZOOKEEPER: [emptied(ZOOKEEPER)] * 3, SCHEDULER: schedulers})
+    assert (turns[:3], "restore a backup" in refused) == ([turn] * 3, not turn)
