@@ -69,12 +69,16 @@ from ansible_collections.aurora.cluster.plugins.module_utils._leader import Lead
 def list_notes(params: dict[str, Any]) -> list[str]:
     members, names = params["members"], params["agents"]
     query = {"slaveHosts": names, "statuses": reconciliation.ACTIVE}
-    tasks = Leader(members["aurora_scheduler"], 0).call("getTasksWithoutConfigs", query=query).get("tasks", [])
-    agents = maintenance.Mesos(members["mesos_master"]).state()["slaves"] if tasks else []
+    leader = Leader(members["aurora_scheduler"], 0)
+    crons = [job for job in leader.call("getJobs").get("configs", []) if job.get("cronSchedule")]
+    tasks = leader.call("getTasksWithoutConfigs", query=query).get("tasks", [])
+    agents = maintenance.Mesos(members["mesos_master"]).state()["slaves"] if tasks or crons else []
     looks = {look["item"]["agent"]: look for look in params["looks"]}
     notes = []
     for name in names:
-        notes += job_data.describe_drain(name, names if params["together"] else [name], tasks, agents, looks.get(name))
+        leaving = names if params["together"] else [name]
+        notes += job_data.describe_crons(name, leaving, crons, agents)
+        notes += job_data.describe_drain(name, leaving, tasks, agents, looks.get(name))
     return notes
 
 

@@ -50,11 +50,23 @@ def describe_drain(
         )
     if look is None:
         return found
+    host = next((agent.get("attributes", {}).get("host", name) for agent in agents if agent["hostname"] == name), name)
     for path, role in look["item"]["directories"].items():
         if role in moving and path in look.get("used", [path]):
             files = "The files" if "used" in look else f"Cannot look at {name}. Any files"
             found.append(
                 f"{files} in {name}:{path} stay behind when these tasks move: {', '.join(sorted(moving[role]))}. "
-                f'If a job uses the files, pin it with constraints={{"host": "{name}"}}.'
+                f'If a job uses the files, pin it with constraints={{"host": "{host}"}}.'
             )
     return found
+
+
+def describe_crons(name: str, leaving: Collection[str], crons: list[Fields], agents: list[Fields]) -> list[str]:
+    """Return the warning for the cron jobs that need an agent. Between their runs, they have no tasks there."""
+    pinned = []
+    for job in crons:
+        allowed = any(meets_constraints(agent, job["taskConfig"]) for agent in agents if agent["hostname"] == name)
+        if allowed and is_pinned(job["taskConfig"], agents, leaving):
+            pinned.append("{role}/{environment}/{name}".format_map(job["key"]))
+    listed = ", ".join(sorted(pinned))
+    return [f"These cron jobs are pinned to {name}. Their runs wait until it returns: {listed}."] if pinned else []

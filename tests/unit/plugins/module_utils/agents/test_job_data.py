@@ -2,7 +2,7 @@
 """A drain names the jobs that wait for an agent, and the tasks that leave files there."""
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.module_utils._agents.job_data import describe_drain
+from ansible_collections.aurora.cluster.plugins.module_utils._agents.job_data import describe_crons, describe_drain
 
 AGENTS = [
     {"hostname": host, "active": True, "attributes": {"host": host, "rack": rack}} for host, rack in ("ax", "bx", "cy")
@@ -38,3 +38,9 @@ def test_a_job_waits_or_moves(constraints, leaving, waits, moves):
 def test_a_silent_agent_is_not_taken_for_empty():
     assert describe_drain("a", ["a"], [make_task({})], AGENTS, {**LOOK, "used": []}) == []
     assert "Any files in a:/srv/shop" in describe_drain("a", ["a"], [make_task({})], AGENTS, LOOK)[0]
+
+
+@pytest.mark.parametrize(("constraints", "warnings"), [({"host": "a"}, 1), ({"host": "gone"}, 0), ({}, 0)])
+def test_an_idle_cron_job_is_named_if_it_is_pinned(constraints, warnings):
+    config = make_task(constraints)["assignedTask"]["task"]
+    assert len(describe_crons("a", ["a"], [{"key": config["job"], "taskConfig": config}], AGENTS)) == warnings

@@ -182,3 +182,9 @@ def test_each_kind_of_policy_is_described():
         "www/prod/b (95% of its instances must have run for 0 s) on one",
         "www/prod/c (its coordinator must agree) on two",
     ]
+
+
+def test_maintenance_ends_before_mesos_offers_the_agent_again():
+    calls = Calls({"a": "DRAINED"})
+    assert maintenance.reopen(calls, calls, state(agent("a", "S0", deactivated=True)), ["a"], False)
+    assert calls.said == ["endMaintenance", "REACTIVATE_AGENT"]
