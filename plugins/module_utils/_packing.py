@@ -17,7 +17,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from ._git import find_repository, list_ignored, run_git
-from ._secret_files import USUAL_NAME, holds_key, is_cluster_secret
+from ._secret_files import has_secret_name, holds_key, is_cluster_secret
 
 KB = 2**10
 MOST_PACKED = 90 * KB  # as Base64, this fits into one command line, which Linux limits to 128 KB
@@ -82,7 +82,7 @@ class Selection:
             path = os.path.join(directory, name)
             if name.startswith(".") or name == "__pycache__" or path in self.ignored:
                 continue
-            if USUAL_NAME.fullmatch(name) or is_cluster_secret(path) or self.is_secret(path):
+            if has_secret_name(path) or is_cluster_secret(path) or self.is_secret(path):
                 self.leave_out(path, "a secret")
             elif os.path.islink(path):
                 self.links[path] = os.path.realpath(path)
@@ -96,11 +96,15 @@ class Selection:
         return below
 
     def drop_outward_links(self) -> None:
-        inside = {self.top, *self.files, *self.directories}
+        inside = {place for path in self.files for place in list_way(path)} & {self.top, *self.files, *self.directories}
         for path, target in list(self.links.items()):
             if target not in inside:
                 del self.links[path]
                 self.leave_out(path, "a link to something that is not packed")
+
+    def drop_empty_directories(self) -> None:
+        """As git does, so that all checkouts of a commit give the same archive."""
+        self.directories &= {place for path in (*self.files, *self.links) for place in list_way(path)}
 
 
 def list_way(path: str) -> list[str]:
@@ -121,8 +125,10 @@ def select_files(directory: str, is_secret: Callable[[str], bool] = is_cluster_s
     except OSError as error:
         raise PackingError(f"cannot read {error.filename}: {error.strerror}") from None
     if not selection.files:
-        raise PackingError(f"{top} has no files, apart from hidden files, secrets, and files that git ignores")
+        reason = f"{top} has no files, apart from hidden files, secrets, and files that git ignores"
+        raise PackingError(f"{reason}. Build outside the repository, or use an archive at a URL")
     selection.drop_outward_links()
+    selection.drop_empty_directories()
     return selection
 
 

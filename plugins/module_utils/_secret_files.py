@@ -16,6 +16,7 @@ MOST_SETTINGS_BYTES = 1 << 16
 # The files of a secrets directory, which plugin_utils/_security/secrets.py writes.
 PASSWORDS = ("operator", "agent", "framework", "executors", "zookeeper_servers", "zookeeper_mesos", "zookeeper_aurora")
 USUAL_NAME = re.compile(r"(?is).*\.(env|key|p12|pfx|jks)|(secrets?|credentials)(\.(ya?ml|json|toml|ini|txt))?")
+COPY_ENDING = re.compile(r"(?i)[~#]$|[ ._-](bak|backup|copy|old|orig|save|swp|tmp|~?\d+|\(\d+\))(?=(\.\w+)?$)")
 # With the start of the key itself, because a program may mention the first line. JSON has \n for a line break.
 PRIVATE_KEY = re.compile(rb"PRIVATE KEY( BLOCK)?-----(\s|\\[rn])+([A-Za-z0-9+/]{40}|Proc-Type|Version|Comment)")
 
@@ -41,6 +42,14 @@ def holds_login(path: str) -> bool:
                 if isinstance(entry, dict) and {"slave_root", "login", "password"} <= entry.keys():
                     return True
     return False
+
+
+def has_secret_name(path: str) -> bool:
+    """Return whether a name is usual for secrets, or for a copy of them. A Python package of that name is code."""
+    name, endings = os.path.basename(path).removeprefix("#"), 1
+    while endings:
+        name, endings = COPY_ENDING.subn("", name)
+    return bool(USUAL_NAME.fullmatch(name)) and not os.path.isfile(f"{path}/__init__.py")
 
 
 def is_cluster_secret(path: str) -> bool:

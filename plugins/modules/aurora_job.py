@@ -65,6 +65,12 @@ options:
       - When killing tasks, the module always waits for them to terminate.
     type: bool
     default: true
+  wait_until:
+    description: With V(finished), O(wait) lasts until a job that ends has finished, as a migration must. For a service, both values mean the same.
+    type: str
+    choices: [running, finished]
+    default: running
+    version_added: 1.2.0
   watch_secs:
     description: With O(state=restarted), the seconds that each new task must keep running before the next instance is restarted.
     type: int
@@ -242,6 +248,7 @@ class Job:
         self.earlier: set[str] = set()  # ids of tasks that ended before the job was launched
         self.waits_for = ""  # what the job's tasks were last seen to do, while it is waited for
         self.changed = False  # whether a command that changes the job was accepted, or is still at work
+        self.must_finish = module.params["wait_until"] == "finished"
         self.updating = False  # whether an update is waited for
         self.complaint = ""  # the standard error of the client's last command
 
@@ -258,7 +265,7 @@ class Job:
         command = " ".join(["aurora", *arguments])
         if code == LATE:
             late = f"within {self.module.params['timeout']} s"
-            known = f"the job did not start running {late}: {self.waits_for}"
+            known = f"the job did not {'finish' if self.must_finish else 'start running'} {late}: {self.waits_for}"
             undo = f". The update goes on. To undo it, run `aurora update rollback {self.key}`" if self.updating else ""
             self.fail(known if self.waits_for else f"{command} did not finish {late}{undo}")
         if code not in accept:
@@ -324,7 +331,7 @@ class Job:
                 bad = [task for task in bad if task["status"] == "FAILED" and not task["service"]]
             if bad or not (active or ended):
                 self.fail(f"the job is not running: {summary(bad)}")
-            if all(task["status"] == "RUNNING" for task in active):
+            if all(task["status"] == "RUNNING" and (task["service"] or not self.must_finish) for task in active):
                 return
             starting = {task["instance"] for task in active if task["status"] != "RUNNING"}
             crashed = [task for task in ended if task["instance"] in starting and task["status"] == "FAILED"]
@@ -353,6 +360,8 @@ def refuse_bad_values(module: AnsibleModule) -> None:
         module.fail_json(msg=f"{key}: bind: {', '.join(empty)} has no value. Use '' for an empty string")
     if (limit := module.params["pending_timeout"]) < 0 or (limit and not module.params["wait"]):
         module.fail_json(msg=f"{key}: pending_timeout must not be negative, and needs wait: true")
+    if module.params["wait_until"] == "finished" and not module.params["wait"]:
+        module.fail_json(msg=f"{key}: wait_until needs wait: true")
     if module.params["watch_secs"] < 0:
         module.fail_json(msg=f"{key}: watch_secs must not be negative")
 
@@ -369,6 +378,7 @@ def main() -> None:
             "archives": {"type": "dict", "default": {}, "no_log": True},
             "bind": {"type": "dict", "default": {}},
             "wait": {"type": "bool", "default": True},
+            "wait_until": {"type": "str", "choices": ["running", "finished"], "default": "running"},
             "watch_secs": {"type": "int", "default": 30},
             "pending_timeout": {"type": "int", "default": 0},
             "timeout": {"type": "int", "default": 300},

@@ -101,6 +101,9 @@ def test_the_client_does_not_pass_an_unfinished_migration(shop, run):  # noqa: F
     shop.texts = write_release(3)
     shop.read()
     assert "has not run with its present settings" in run(*update)[2]
+    shop.texts = {"a.aurora": make("web", "Service(after=['migrate']")}
+    shop.read()
+    assert "Its version cannot be checked" in run(*update)[2]
 
 
 @pytest.fixture
@@ -123,6 +126,13 @@ def test_a_rollback_without_an_agent_ends_the_wait_too(too_large, run, monkeypat
     monkeypatch.setattr(too_large.scheduler, "place", lambda _offers: None)
     code, _out, err = run("update", "start", "--pending-timeout=1", f"example/{WEB}", "a.aurora")
     assert (code, "is still rolling back" in err, "aurora update abort" in err) == (9, True, True)
+
+
+def test_the_deadline_holds_for_an_unchanged_job(too_large, run):  # noqa: F811
+    ok(run("job", "killall", f"example/{WEB}"))
+    ok(run("job", "create", f"example/{WEB}", "a.aurora"))
+    ok(run("update", "start", "--wait", f"example/{WEB}", "a.aurora"))
+    assert run("update", "start", "--pending-timeout=1", f"example/{WEB}", "a.aurora")[0] == 9
 
 
 def test_jobs_rolls_back_only_with_a_deadline(too_large):

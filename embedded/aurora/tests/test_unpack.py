@@ -25,7 +25,7 @@ PRIVATE = {
     "local/a": "a",
     "__pycache__/app.pyc": "a",
     "PROD.ENV": "a",
-    "secrets.yml": "a",
+    **dict.fromkeys(("secrets.yml", "secrets.yml~", "prod.env.bak.1", "#a.key#", "credentials (1).json"), "a"),
     "account.json": json.dumps("-----BEGIN PRIVATE KEY-----\n" + "A" * 64),
     "example.json": json.dumps([{"slave_root": "/", "login": "ann", "password": "a"}]),
 }
@@ -74,6 +74,7 @@ def test_the_largest_directory_fits_into_a_command_line(run, world, tmp_path):  
 def test_only_a_changed_file_means_an_update(run, tmp_path, monkeypatch):  # noqa: F811
     ok(run("update", "start", "--wait", KEY, write_project(tmp_path / "one")))
     file, compress = write_project(tmp_path / "two"), gzip.compress
+    (file.parent / "app/logs").mkdir()
     os.utime(file.parent / "app/app.py", (1, 1))
     (file.parent / "app/app.py").chmod(0o775)
     monkeypatch.setattr(gzip, "compress", lambda data, mtime: compress(data, 1, mtime=mtime))  # as another zlib

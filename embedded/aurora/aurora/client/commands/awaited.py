@@ -6,7 +6,7 @@ from typing import Any
 from ...common.states import KEY
 from ..exit_codes import FAILED, Exit, tell
 from ..job_files import same
-from .command import Command, Task, created, group_by_instance, instance_of, is_service
+from .command import Command, Task, created, group_by_instance, instance_of, is_service, moment
 
 ONE_LAUNCH = 1000  # milliseconds in which a scheduler creates the tasks of a job
 
@@ -18,16 +18,16 @@ def list_last_run(tasks: list[Task]) -> list[Task]:
     return [task for task in last if created(task) >= launched - ONE_LAUNCH]
 
 
-def has_present_settings(command: Command, name: str, task: Task) -> bool:
-    """Only a job in the same file can be compared."""
+def has_present_settings(command: Command, name: str, task: Task) -> bool | None:
+    """Return None if the job cannot be read from the command's file."""
     from ..job_files import describe, job_text  # here, because most commands need no job schema
 
     if name not in command.config("names"):
-        return True
+        return None
     try:
         job = describe.with_tier(command.config("load", name).data, command.api.call("getTierConfigs"))
     except Exit:  # it may need other bindings
-        return True
+        return None
     return same.means(task["assignedTask"]["task"]["executorConfig"]["data"], job_text.text_of(job))
 
 
@@ -47,7 +47,11 @@ def check_awaited(command: Command, job: dict[str, Any]) -> None:
                     f"{task['status']}. Run it with `aurora job create --wait-until FINISHED`, or take it out of `after`",
                 )
         # The scheduler forgets ended tasks, so their absence proves nothing.
-        if not tasks or not has_present_settings(command, name, tasks[0]):
+        present = has_present_settings(command, name, tasks[0]) if tasks else False
+        if present is None:
+            since = f"{name} is in `after`, and has not run since {moment(created(tasks[0]))}"
+            tell(f"WARNING: {since}. Its version cannot be checked, because it cannot be read from {command.file}")
+        elif not present:
             tell(
                 f"WARNING: {name} is in `after`, but has not run with its present settings, as far as the scheduler remembers"
             )

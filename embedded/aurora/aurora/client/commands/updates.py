@@ -161,6 +161,9 @@ def start(command: Command) -> None:
         follow(command, key)
     elif waits:
         refuse_failed_version(command)
+        if limit := command.options.pending_timeout:
+            late = f"{command.name} has PENDING tasks, and no update to roll back"
+            command.watch(late, lambda tasks: all(task["status"] != "PENDING" for task in tasks), limit)
 
 
 def refuse_failed_version(command: Command) -> None:
