@@ -9,6 +9,8 @@ bugfixes:
   - aurora_scheduler - ``thermos_executor_flags`` is merged with the default flags by name.
   - clients - control characters in the message of a task no longer reach the terminal.
   - aurora-admin query - takes an empty role or job name for all again.
+  - executor - in ``server | tee``, a stop no longer ends ``tee`` before the server has shut down.
+  - executor - a health check with a wrong status no longer waits for a slow body, and a shell check that times out leaves no processes.
 minor_changes:
   - executor - a task's status names the processes that had to be killed, and the files that exceeded its ``disk``.
   - executor - with ``Logger(mode="plain")``, a process writes to plain files.

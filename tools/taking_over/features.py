@@ -197,7 +197,7 @@ class Team(Feature):
             install = f"umask 077; mkdir -p .aurora/clusters.d; cat >.aurora/clusters.d/{file.name}"
             run_as("ann", install, given=file.read_text(encoding="utf-8"))
         page = (self.operator.collection / "docs/teams.md").read_text(encoding="utf-8")
-        [job] = re.findall(r"```python\n(.*?)```", page, re.DOTALL)
+        [job] = [block for block in re.findall(r"```python\n(.*?)```", page, re.DOTALL) if "web = " in block]
         run_as("ann", "cat >web.aurora", given=f"{job}jobs = [web(instances=2)]\n")
         run_as("ann", f"aurora update start --wait {self.key} web.aurora")
 

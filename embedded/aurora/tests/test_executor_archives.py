@@ -6,6 +6,7 @@ import hashlib
 import io
 import json
 import os
+import socket
 import stat
 import subprocess
 import tarfile
@@ -128,6 +129,14 @@ def test_agent_downloads_once_for_each_role(serve, read_job, run_job, declared, 
     copy.write_bytes(b"damaged")
     files.answers.append(APP)
     assert (run_job(job).message, copy.read_bytes()) == ("Task finished.", APP)
+    assert "HTTP 404" in run_job(read_job(f'Unpack("{files.url}?version=2", sha256="{SUM}", into="src")')).message
+
+
+def test_failed_health_check_names_the_unfinished_download(read_job, run_job):
+    checks = {"health_checker": {"shell": {"shell_command": "false"}}, "initial_interval_secs": 0}
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        job = read_job(f'Unpack("http://127.0.0.1:{silent.getsockname()[1]}/a", sha256="{SUM}")')
+        assert "Process unpack was still downloading" in run_job({**job, "health_check_config": checks}).message
 
 
 def test_wrong_checksum_fails_the_task_by_name(serve, read_job, run_job, open_path):
@@ -144,6 +153,7 @@ def test_wrong_checksum_fails_the_task_by_name(serve, read_job, run_job, open_pa
     ("arguments", "said"),
     [
         ('"https://files.invalid/a"', "sha256 must be the 64 digits"),
+        ('"https://files.invalid/a", name="run"', "give each process its own name="),
         (f'"file:///a", sha256="{SUM}"', "must begin with http"),
         (f'"https://ann:hush@files.invalid/a", sha256="{SUM}"', "move its login to a secret"),
         (f'"https://files.invalid/a", sha256="{SUM}", login="ann:hush"', "the name of a secret"),
@@ -208,6 +218,7 @@ def test_files_keep_their_links_and_stay_executable(tmp_path, name):
         ([pack_tar], [("pipe", tarfile.FIFOTYPE, "")], "'pipe' is no file"),
         ([pack_tar, pack_zip], [("a", b"x" * 60), ("b", b"x" * 60)], "larger than the task's disk"),
         ([pack_tar], [("a/" * 1500 + "b", b"")], "more than 100 levels"),
+        ([lambda: pack_tar(("a", b""), compression="")[:512] + b"x" * 512], [], "a header is damaged"),
         ([pack_tar], [], "is empty"),
         ([lambda: b"<html>"], [], "no zip or tar archive"),
     ],

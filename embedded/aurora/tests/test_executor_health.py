@@ -3,6 +3,7 @@
 
 import socket
 import threading
+from concurrent.futures import ThreadPoolExecutor
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pytest
@@ -134,3 +135,11 @@ def test_only_a_redirect_to_https_makes_the_check_ask_as_the_balancer_does(port)
     assert [forced.ask(), forced.ask()] == [None, None]
     assert "returned HTTP 500" in health.HttpProbe(port, HttpCheck("/forced/error"), 5).ask()
     assert "returned HTTP 404" in health.HttpProbe(port, HttpCheck("/only-proxied"), 5).ask()
+
+
+def test_error_status_counts_before_its_body_has_ended():
+    with socket.create_server(("127.0.0.1", 0)) as server, ThreadPoolExecutor() as pool:
+        reason = pool.submit(health.HttpProbe(server.getsockname()[1], HttpCheck(), 30).ask)
+        with server.accept()[0] as connection:
+            connection.sendall(b"HTTP/1.0 500 Error\r\n\r\nx")
+            assert "returned HTTP 500" in reason.result()

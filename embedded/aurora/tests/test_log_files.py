@@ -21,6 +21,8 @@ class Disk:
         self.files, self.log = {}, log_files.Log(self.ask, "stdout", self.notes.append)
 
     def write(self, data, run=0):
+        if run - 1 in self.files:
+            self.files[run - 1].close()
         self.files.setdefault(run, Log(self.all, self.path / f"{run}/stdout", self.policy)).write(data)
 
     def ask(self, run, name, offset, length=0):
@@ -144,6 +146,14 @@ def test_log_keeps_its_end_when_other_files_take_its_room(tmp_path):
     assert (disk.text(), disk.notes, measure(tmp_path) < ROOM) == (number_lines(19_998, 2) + "next\n", [], True)
     disk.log.seek_tail(0, 20_000)
     assert disk.notes == [DROP_NOTE]
+
+
+def test_busy_log_does_not_erase_a_rare_error(tmp_path):
+    disk = Disk(tmp_path, 0, room=ROOM)
+    Log(disk.all, tmp_path / "0/stderr", None).write(b"error\n")
+    for _block in range(60):
+        disk.write(number_lines(0, 500).encode())
+    assert ((tmp_path / "0/stderr").read_text(), measure(tmp_path) < ROOM) == ("error\n", True)
 
 
 def test_trimming_spares_other_files_and_follows_no_link(tmp_path):

@@ -11,6 +11,7 @@ import pwd
 import re
 import stat
 import threading
+from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
@@ -92,9 +93,20 @@ class LogFiles:
     def is_crowded(self) -> bool:
         return self.has_dropped or self.total > self.room * CROWDED
 
+    def choose_oldest(self) -> tuple[int, Part]:
+        """Spare the small logs of running processes, within one part of the room: a rare error is worth more than it takes."""
+        counts = Counter(part.log for part in self.parts.values())
+        spare = self.room * PART
+        filled = [(inode, part) for inode, part in self.parts.items() if part.size]
+        for inode, part in filled:
+            if part.log.handle < 0 or counts[part.log] > 1 or part.size > spare:
+                return inode, part
+            spare -= part.size
+        return filled[0]
+
     def drop_oldest(self) -> None:
         while (excess := self.total - self.room * FULL) > 0:
-            inode, part = next((inode, part) for inode, part in self.parts.items() if part.size)
+            inode, part = self.choose_oldest()
             keep = 0
             if part.size > self.room * CROWDED:  # written while there was room; its end may be the newest output
                 keep = int(max(0, min(part.size - excess - DISK_BLOCK, self.room * PART, LONGEST_END)))

@@ -43,6 +43,21 @@ def tell(pids: Iterable[int], number: int) -> None:
             os.kill(pid, number)
 
 
+def find_pipe(pid: int, descriptor: int) -> str:
+    """Return the name of the pipe that a process has there, or ""."""
+    with contextlib.suppress(OSError):
+        if (name := os.readlink(f"/proc/{pid}/fd/{descriptor}")).startswith("pipe:"):
+            return name
+    return ""
+
+
+def handles_signal(pid: int, number: int) -> bool:
+    with contextlib.suppress(OSError):
+        caught = Path(f"/proc/{pid}/status").read_bytes().partition(b"\nSigCgt:")[2].split()[0]
+        return bool(int(caught, 16) >> (number - 1) & 1)
+    return False
+
+
 def sweep(group: int) -> None:
     """End what is left of a process's group. A daemon needs a moment to leave it."""
     with contextlib.suppress(ProcessLookupError, PermissionError):

@@ -40,6 +40,7 @@ class Runner:
         self.running: dict[str, int] = {}  # their pids
         self.groups: dict[str, int] = {}  # of the last run of each process; 0 if it did not start
         self.reasons: dict[str, str] = {}  # why the last run failed; only Unpack gives a reason
+        self.unpacking: set[str] = set()  # the processes of Unpack with a URL
         self.over = threading.Event()  # set when the task begins to stop
 
     def fail_task(self, message: str) -> None:
@@ -87,6 +88,7 @@ class Runner:
         sandbox = self.sandbox
         with self.output.open_streams(process.name, run, process.logger or self.settings.logger) as streams:
             if read_command(process.cmdline):
+                self.unpacking.add(process.name)
                 order = launch.compose_order(process.cmdline, self.given, sandbox, self.settings.archive_limit)
                 return launch.start_unpacking(self.children, order, streams, note_end)
             options = {"cwd": sandbox.path, "env": sandbox.environment(), **sandbox.identity(), **streams}

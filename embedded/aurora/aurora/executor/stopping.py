@@ -13,13 +13,14 @@ from pathlib import Path
 from . import lifecycle, routes
 from .events import Stop
 from .plan import Plan
-from .processes import below, tell
+from .processes import below, find_pipe, handles_signal, tell
 from .reports import say
 from .runner import Runner
 
 # Seconds that processes have after SIGTERM when the task is stopped; a longer finalization_wait counts. In the ways of former
 # releases only finalization_wait counts.
 GRACE = 60
+DRAIN = 1  # seconds for a filter such as tee to pass on the last output of its writer
 DYING = 10  # seconds for processes to disappear after SIGKILL
 NAMED = 10  # killed processes in a status
 
@@ -92,16 +93,33 @@ def end_processes(runner: Runner, grace: float) -> str:
 def terminate_processes(runner: Runner, deadline: float) -> bool:
     """Send SIGTERM to the processes and to orphans. Each process ends its own children. Return whether all ended in time."""
     told: set[int] = set()
+    last_fed: dict[int, float] = {}
     pause = 0.02
     while runner.running or below([os.getpid()]):
         if time.monotonic() >= deadline:
             return False
-        new = below([os.getpid()], deep=False) - told
+        children = below([os.getpid()], deep=False)
+        new = children - told
+        new -= find_busy_filters(new - {*runner.running.values()}, children, last_fed)
         tell(new, signal.SIGTERM)
         told |= new
         pause = min(pause * 1.5, 0.5)
         runner.take_event(pause)
     return True
+
+
+def find_busy_filters(orphans: set[int], children: set[int], last_fed: dict[int, float]) -> set[int]:
+    """Return the orphans that must not get SIGTERM yet. In `server | tee`, the death of tee would break the server's shutdown."""
+    busy, now = set(), time.monotonic()
+    for pid in orphans:
+        if not (pipe := find_pipe(pid, 0)) or handles_signal(pid, signal.SIGTERM):
+            continue
+        has_writer = any(pipe in (find_pipe(other, 1), find_pipe(other, 2)) for other in children - {pid})
+        if has_writer or pid not in last_fed:
+            last_fed[pid] = now
+        if now - last_fed[pid] < DRAIN:
+            busy.add(pid)
+    return busy
 
 
 def name_survivors(runner: Runner) -> list[str]:

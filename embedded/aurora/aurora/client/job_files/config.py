@@ -270,6 +270,8 @@ def check_processes(task: dict[str, Any]) -> None:
         raise ConfigError("a task must have at least one process")
     before: graphlib.TopologicalSorter[str] = graphlib.TopologicalSorter()
     for line in (constraint["order"] for constraint in task["constraints"]):
+        if twice := [name for name in line if line.count(name) > 1]:
+            raise ConfigError(f"the process name {twice[0]} is twice in one order: give each process its own name=")
         for first, second in zip(line, line[1:], strict=False):
             before.add(second, first)
     if strangers := set(before.static_order()) - known:  # static_order raises CycleError

@@ -21,6 +21,7 @@ from ...common.text_file import decode
 from .launch import ArchiveError
 
 SILENCE = 30  # seconds
+LONGEST = 1800  # seconds for one attempt
 PAUSES = (1, 2, 4, 8, 16)  # seconds before each further attempt
 TEMPORARY = (408, 429)  # statuses, besides 500 and above
 PORTS = {"http": 80, "https": 443}
@@ -71,10 +72,13 @@ def try_download(url: str, login: str, file: IO[bytes], limit: float) -> None:
     request = urllib.request.Request(quote(url.strip(), safe=string.punctuation), headers=headers)
     if login:
         request.add_unredirected_header("Authorization", login)
+    deadline = time.monotonic() + LONGEST
     file.seek(0)
     file.truncate()
     with urllib.request.build_opener(Redirects).open(request, timeout=SILENCE) as answer:
-        while data := answer.read(BLOCK):
+        while data := answer.read1(BLOCK):
+            if time.monotonic() > deadline:
+                raise ArchiveError(f"the download took more than {LONGEST} s")
             if file.tell() + len(data) + (answer.length or 0) > limit:
                 raise ArchiveError(f"the archive is larger than the task's disk of {limit} bytes")
             file.write(data)

@@ -14,7 +14,7 @@ import zlib
 from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
-from typing import IO
+from typing import IO, Any
 
 from .launch import ArchiveError
 
@@ -46,10 +46,21 @@ class Entry:
     content: IO[bytes] | None
 
 
+class StrictHeader(tarfile.TarInfo):
+    """tarfile takes a damaged header for the end of the archive."""
+
+    @classmethod
+    def fromtarfile(cls, archive: tarfile.TarFile) -> Any:
+        try:
+            return super().fromtarfile(archive)
+        except (tarfile.InvalidHeaderError, tarfile.TruncatedHeaderError) as error:  # type: ignore[attr-defined]
+            raise tarfile.ReadError(f"a header is damaged ({error})") from None
+
+
 def list_tar(file: IO[bytes]) -> Iterator[Entry]:
     if not tarfile.is_tarfile(file):
         raise ArchiveError("it is no zip or tar archive. A tar archive may be compressed with gzip, bzip2 or xz")
-    with tarfile.open(fileobj=file) as archive:
+    with tarfile.open(fileobj=file, tarinfo=StrictHeader) as archive:
         while member := archive.next():
             archive.members.clear()  # type: ignore[attr-defined]  # this list would count as the task's memory
             kind = FILE if member.isreg() else TAR_KINDS.get(member.type, OTHER)
@@ -65,7 +76,7 @@ def list_zip(file: IO[bytes]) -> Iterator[Entry]:
                 name = name.replace("\\", "/")
             elif not member.flag_bits & 0x800:  # zip on Linux and macOS writes UTF-8 without this flag
                 name = os.fsdecode(name.encode("cp437"))
-            mode = member.external_attr >> 16 or 0o644
+            mode = member.external_attr >> 16 or (0o755 if name.endswith("/") else 0o644)
             changed = time.mktime((*member.date_time, 0, 0, -1))
             with archive.open(member) as content:
                 if name.endswith("/"):
@@ -88,7 +99,7 @@ def write_entry(entry: Entry, target: Path, sandbox: Path) -> None:
         raise ArchiveError(f"the path {entry.name[:200]!r} has more than {MOST_LEVELS} levels")
     path = target / entry.name
     if entry.kind == DIRECTORY:
-        resolve_inside(path, sandbox, entry.name).mkdir(parents=True, exist_ok=True)
+        resolve_inside(path, sandbox, entry.name).mkdir(entry.mode & 0o755 | 0o700, parents=True, exist_ok=True)
         return
     path = resolve_inside(path.parent, sandbox, entry.name) / path.name
     path.parent.mkdir(parents=True, exist_ok=True)
@@ -127,7 +138,9 @@ def extract_archive(file: IO[bytes], sandbox: Path, into: str, disk: float) -> N
             if entry.kind == LINK:
                 links.append(entry.name)
         for name in links:  # only now, because a later link can change where an earlier link leads
-            resolve_inside(target / name, sandbox, name)
+            if not (target / name).resolve().is_relative_to(sandbox):
+                remedy = "Pack the file itself, as `tar --dereference` and `venv --copies` do"
+                raise ArchiveError(f"the link {name[:200]!r} leaves the sandbox. {remedy}")
     except UNREADABLE as error:
         raise ArchiveError(f"the archive cannot be read: {str(error)[:200]}") from None
     if not count:

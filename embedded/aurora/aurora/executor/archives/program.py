@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The program behind Unpack with a URL. Its working directory is the role's cache, where a file's name is its checksum."""
+"""The program behind Unpack with a URL. Its working directory is the role's cache."""
 
 from __future__ import annotations
 
@@ -73,7 +73,9 @@ def fill_file(file: BufferedRandom, archive: Archive, order: Order) -> None:
 
 
 def unpack_archive(archive: Archive, order: Order) -> None:
-    with open(archive.checksum, "a+b") as file:
+    # Without the URL in the name, a new version with a forgotten checksum would silently get the old version.
+    name = hashlib.sha256(f"{archive.checksum} {archive.url}".encode()).hexdigest()
+    with open(name, "a+b") as file:
         fcntl.flock(file, fcntl.LOCK_EX)  # tasks that start together download once
         try:
             fill_file(file, archive, order)
