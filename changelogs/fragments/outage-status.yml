@@ -8,3 +8,4 @@ bugfixes:
   - site - set ZooKeeper's ACLs in every run. After an interrupted first run, no service could announce itself.
   - status - an elected Mesos master without its registry is no longer healthy, and ``NoMesosLeader`` fires.
   - instances_local - on a busy computer, each machine gets the share of one process. All machines together got that share.
+  - aurora - one silent ZooKeeper server no longer fails a third of the clients' commands.

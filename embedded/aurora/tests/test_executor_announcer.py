@@ -192,7 +192,7 @@ SOON = {"health_check_config": {"initial_interval_secs": 0.3}}
 
 
 @pytest.mark.parametrize("drops_packets", [True, False], ids=["cut off", "frozen"])
-def test_one_silent_server_fails_no_task(zk, announce, zookeeper, monkeypatch, drops_packets):
+def test_one_silent_server_fails_no_task_and_no_command(aurora, zk, announce, zookeeper, monkeypatch, drops_packets):
     monkeypatch.setattr("random.shuffle", lambda _servers: None)  # so the silent server is asked first
     with socket.create_server(("127.0.0.1", 0), backlog=0) as silent, socket.socket() as filler:
         if drops_packets:
@@ -201,6 +201,9 @@ def test_one_silent_server_fails_no_task(zk, announce, zookeeper, monkeypatch, d
         service = announce(Register(f"127.0.0.1:{port},{zookeeper.zk},{zookeeper.zk}", f"/{port}"), **SOON)
         until("it is announced", lambda: zk.exists(f"/{port}/www/prod/web") or not service.late.empty())
         assert service.late.empty()
+        client = aurora.zookeeper.connect(f"127.0.0.1:{port},{zookeeper.zk},{zookeeper.zk}", wait=5)
+        assert client.exists(f"/{port}")
+        client.stop()
 
 
 @pytest.mark.slow
