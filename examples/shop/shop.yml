@@ -5,6 +5,7 @@ mesos_slave_package_dependencies: [gunicorn, python3-flask, python3-redis, redis
 aurora_cluster_job_roles:
   shop:
     uid: 2001
+    directories: ["mesos-slave1:/srv/shop"]
     secrets:
       redis_host: "{{ groups['cluster_balancer'] | first }}"
       redis_password: "{{ lookup('ansible.builtin.password', inventory_dir ~ '/.secrets/shop-redis', chars=['ascii_letters']) }}"

@@ -72,6 +72,6 @@ def test_least_watch_is_what_the_executor_needs():
 @pytest.mark.parametrize("path", ["examples/shop/shop.aurora", "playbooks/files/hello_web.aurora"])
 def test_samples_watch_for_long_enough(config, monkeypatch, path):
     monkeypatch.chdir((REPO / path).parent)
-    [name] = config.names(str(REPO / path))
+    name = config.names(str(REPO / path))[-1]
     job = config.load(str(REPO / path), name).data
     assert job["update_config"]["watch_secs"] >= watch_time.compute_least_watch(job) > 0

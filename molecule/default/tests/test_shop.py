@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import contextlib
+import hashlib
 import http.client
 import json
 import re
@@ -13,6 +14,7 @@ import subprocess
 import threading
 import time
 from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from conftest import CLUSTER
@@ -22,6 +24,8 @@ from web_clients import connect
 PAGE = (ROOT / "docs/jobs.md").read_text()
 SECTIONS = dict(re.findall(r"^## (.*?)\n(.*?)(?=^## |\Z)", PAGE, re.MULTILINE | re.DOTALL))
 WEB = "example/shop/prod/web"
+REDIS = "example/shop/prod/redis"
+MIGRATE = "aurora job create --wait-until FINISHED example/shop/prod/migrate shop.aurora"
 UPDATE = f"aurora update start --wait {WEB} shop.aurora"
 HURRY = "sed -i s/watch_secs=60/watch_secs=5/ shop.aurora"  # saves minutes where the watch is not under test
 READY_TIMEOUT = 60  # instead of five minutes
@@ -56,14 +60,30 @@ def list_running(key: str = WEB) -> dict[str, str]:
     return {task["taskId"]: task["slaveHost"] for task in tasks}
 
 
-def ask(connection: http.client.HTTPConnection, method: str, path: str) -> tuple[int, str]:
+def wait_until_running(key: str, count: int) -> None:
+    deadline = time.monotonic() + 300
+    while len(list_running(key)) < count:
+        assert time.monotonic() < deadline
+        time.sleep(2)
+
+
+def ask(connection: http.client.HTTPConnection, method: str, path: str, **headers: str) -> tuple[int, str]:
     try:
-        connection.request(method, path, b"item=1" if method == "POST" else None, {"Host": "shop.example.org"})
+        connection.request(
+            method, path, b"item=1" if method == "POST" else None, {"Host": "shop.example.org", **headers}
+        )
         answer = connection.getresponse()
         return answer.status, answer.read().decode().strip()
     except (OSError, http.client.HTTPException) as error:
         connection.close()
         return 0, repr(error)
+
+
+def ask_stylesheet(connection: http.client.HTTPConnection, page: str) -> tuple[int, str]:
+    digest = re.search(r"/styles/(\w+)", page)[1]
+    status, style = ask(connection, "GET", f"/styles/{digest}.css")
+    matches = hashlib.sha256(f"{style}\n".encode()).hexdigest().startswith(digest)
+    return (status if matches else 0), style
 
 
 def read_pages(path: str) -> set[str]:
@@ -77,7 +97,8 @@ def count_orders() -> int:
 
 
 def assert_both_serve(version: str) -> None:
-    assert read_pages("/") == {f"Shop {version} on mesos-slave{number}" for number in (1, 2)}
+    titles = {re.search("<h1>(.*)</h1>", page)[1] for page in read_pages("/")}
+    assert titles == {f"Shop {version} on mesos-slave{number}" for number in (1, 2)}
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -92,18 +113,19 @@ def play(tmp_path_factory):
     subprocess.run(shlex.split(copy), check=True, cwd=checkout)
     shop = Scenario(CLUSTER.state.name, checkout / "inventory/local.yml", unchanged=True)
 
-    def play_shop(playbook: str, **variables: str) -> str:
+    def play_shop(playbook: str, status: int = 0, **variables: str) -> str:
         done = shop.play(playbook, variables={"mesos_slave_ready_timeout": READY_TIMEOUT, **variables}, timeout=1800)
-        assert done.status == 0, done.said
+        assert done.status == status, done.said
         return done.words
 
     play_shop("site.yml")
+    run(f"sed -i s/mesos-slave1/{CLUSTER.addresses['mesos-slave1']}/ redis.aurora")  # as the page's limits say
     return play_shop
 
 
 @pytest.fixture
 def _clients():
-    """Four clients that keep their connections. Redis must count each accepted order once."""
+    """Four clients that keep their connections. Redis must count each accepted order once, and each page must get its stylesheet."""
     before, over = count_orders(), threading.Event()
     requests = [("GET", "/"), ("GET", "/orders"), ("POST", "/orders"), ("POST", "/orders")]
     answers = []
@@ -111,7 +133,10 @@ def _clients():
     def send(method: str, path: str) -> None:
         with contextlib.closing(connect(CLUSTER.addresses["devtools1"])) as connection:
             while not over.wait(0.1):
-                answers.append((method, *ask(connection, method, path)))
+                status, text = ask(connection, method, path)
+                answers.append((method, status, text))
+                if (path, status) == ("/", 200):
+                    answers.append((method, *ask_stylesheet(connection, text)))
 
     clients = [threading.Thread(target=send, args=request) for request in requests]
     for client in clients:
@@ -130,9 +155,9 @@ def _clients():
 
 @pytest.fixture
 def _files_restored():
-    run("cp app.py shop.aurora /var/tmp")
+    run("cp app/app.py shop.aurora /var/tmp")
     yield
-    run("mv /var/tmp/app.py /var/tmp/shop.aurora .")
+    run("mv /var/tmp/app.py app; mv /var/tmp/shop.aurora .")
 
 
 @pytest.mark.usefixtures("_files_restored")
@@ -142,6 +167,7 @@ def test_the_shop_starts_and_takes_an_order():
     said = run(order)
     assert re.search(r"Shop 1\.0 on mesos-slave\d", said)
     assert "Order 1 is accepted" in said
+    assert not CLUSTER.machine("mesos-slave2").file("/srv/shop").exists
 
 
 def test_the_user_can_look_at_it():
@@ -170,7 +196,7 @@ def test_a_release_that_answers_500():
 @pytest.mark.parametrize(
     ("change", "reason"),
     [
-        pytest.param("echo 'import payments' >>app.py", "No module named 'payments'", id="crash"),
+        pytest.param("echo 'import payments' >>app/app.py", "No module named 'payments'", id="crash"),
         pytest.param("sed -i s/0.0.0.0/127.0.0.1/ shop.aurora", "listens only on 127.0.0.1", id="loopback"),
     ],
 )
@@ -183,7 +209,7 @@ def test_a_bad_release(change, reason):
 
 @pytest.mark.usefixtures("_clients", "_files_restored")
 def test_a_slow_release():
-    run(f"""echo 'import time; time.sleep(20); VERSION = "slow"' >>app.py\n{HURRY}\n{UPDATE}""")
+    run(f"""echo 'import time; time.sleep(20); VERSION = "slow"' >>app/app.py\n{HURRY}\n{UPDATE}""")
     assert_both_serve("slow")
 
 
@@ -194,7 +220,7 @@ def test_a_release_that_breaks_after_its_first_checks():
     fault = (
         "import time; BEGAN = time.time(); app.before_request(lambda: ('', 500) if time.time() > BEGAN + 12 else None)"
     )
-    said = run(f"echo {shlex.quote(fault)} >>app.py\n{UPDATE}", succeeds=False)
+    said = run(f"echo {shlex.quote(fault)} >>app/app.py\n{UPDATE}", succeeds=False)
     assert "ROLLED_BACK" in said
     assert "HTTP 500" in said
     assert read_pages("/") == before
@@ -209,11 +235,11 @@ def test_a_release_from_an_archive():
     run(f"""
         printf %s {shlex.quote(job)} >shop.aurora
         {HURRY}
-        sed -i 's/"1.1"/"1.2"/' app.py
-        mkdir -p /srv/files; tar --create --gzip --file /srv/files/shop-1.2.tar.gz app.py
+        sed -i 's/"1.1"/"1.2"/' app/app.py
+        mkdir -p /srv/files; tar --create --gzip --file /srv/files/shop-1.2.tar.gz --directory app .
         systemd-run --unit files python3 -m http.server --directory /srv/files 8000
         trap 'systemctl stop files' EXIT
-        {UPDATE} --bind version=1.2
+        {UPDATE} --bind version=1.2 --bind checksum=$(sha256sum </srv/files/shop-1.2.tar.gz | cut -c 1-64)
         curl --silent --header 'Host: shop.example.org' http://devtools1/ | grep 'Shop 1.2'
         aurora job revert {WEB}
     """)
@@ -222,23 +248,107 @@ def test_a_release_from_an_archive():
 @pytest.mark.usefixtures("_clients")
 def test_a_restart():
     before = list_running()
-    run(f"aurora job restart {WEB}")
+    run(f"aurora job restart --watch-secs=5 {WEB}")
     assert len(list_running().keys() - before.keys()) == 2
 
 
 @pytest.mark.usefixtures("_clients")
 def test_a_drain_of_the_agent_without_redis(play):
-    [with_redis] = list_running("example/shop/prod/redis").values()
+    [with_redis] = list_running(REDIS).values()
     [agent] = [name for name in ("mesos-slave1", "mesos-slave2") if with_redis not in (name, CLUSTER.addresses[name])]
     try:
         play("playbooks/drain.yml", machines=agent, mesos_slave_drain_overload="true")  # the other agent is full
         assert [*list_running().values()] == [with_redis]
     finally:
         play("playbooks/undrain.yml", machines=agent)
-    deadline = time.monotonic() + 300
-    while len(list_running()) < 2:
-        assert time.monotonic() < deadline
-        time.sleep(2)
+    wait_until_running(WEB, 2)
+
+
+@pytest.mark.operation
+@pytest.mark.usefixtures("_clients")
+def test_a_failed_migration_leaves_the_old_version_serving(play, tmp_path):
+    before = list_running()
+    shutil.copytree(ROOT / "examples/shop", tmp_path, dirs_exist_ok=True)
+    (tmp_path / "redis.aurora").write_text(run("cat redis.aurora"))
+    (tmp_path / "app/migrate.py").write_text("import time; time.sleep(10); raise SystemExit('no such column')")
+    for reason in ("no such column", "already ran and failed"):
+        assert reason in play("playbooks/jobs.yml", status=2, jobs_from=str(tmp_path), jobs_keep_going="true")
+    assert "must finish first" in run(UPDATE, succeeds=False)
+    assert list_running() == before
+    run(MIGRATE)
+
+
+@pytest.mark.operation
+@pytest.mark.usefixtures("_clients", "_files_restored")
+def test_a_release_that_fits_on_no_agent():
+    said = run(f"sed -i s/ram=192/ram=99000/ shop.aurora\n{HURRY}\n{UPDATE} --pending-timeout 30", succeeds=False)
+    assert f"aurora update rollback {WEB}" in said
+    assert "ROLLED_BACK: instances [0] stayed PENDING" in said
+
+
+@pytest.mark.operation
+@pytest.mark.usefixtures("_clients")
+def test_each_instance_logs_ten_times_its_disk():
+    before, logged = list_running(), dict.fromkeys(("Referer", "User-Agent"), "x" * 7000)
+    disk = int(re.findall(r"disk=(\d+) \* MB", run("cat shop.aurora"))[-1]) * 2**20
+
+    def send(count: int) -> Counter:
+        with contextlib.closing(connect(CLUSTER.addresses["devtools1"])) as connection:
+            return Counter(ask(connection, "GET", "/", **logged) for _request in range(count))
+
+    with ThreadPoolExecutor(4) as pool:
+        answers = sum(pool.map(send, [disk // 14000] * 21), Counter())
+    assert [(status, count * 14000 > 10 * disk) for (status, _page), count in answers.items()] == [(200, True)] * 2
+    assert "the oldest output was dropped" in run(f"aurora task logs {WEB}/0 >/dev/null")
+    assert list_running() == before
+
+
+@pytest.fixture
+def _orders_last():
+    """A client orders while Redis comes and goes. If Redis lost an order, it would give out that number again."""
+    numbers, over = [count_orders()], threading.Event()
+
+    def order() -> None:
+        with contextlib.closing(connect(CLUSTER.addresses["devtools1"])) as connection:
+            while not over.wait(0.1):
+                status, text = ask(connection, "POST", "/orders")
+                if status == 200:
+                    numbers.append(int(text.split()[1]))
+
+    client = threading.Thread(target=order)
+    client.start()
+    yield
+    known, deadline = len(numbers), time.monotonic() + 120
+    while len(numbers) == known and time.monotonic() < deadline:
+        time.sleep(1)
+    over.set()
+    client.join()
+    print(f"{len(numbers) - 1} orders were acknowledged")
+    assert len(numbers) > known > 1
+    assert numbers == sorted({*numbers})
+    assert count_orders() >= numbers[-1]
+
+
+@pytest.mark.operation
+@pytest.mark.usefixtures("_orders_last")
+def test_orders_outlast_a_restart_of_redis():
+    before = list_running(REDIS)
+    run(f"aurora job restart --watch-secs=5 {REDIS}")
+    assert list_running(REDIS).keys() - before.keys()
+
+
+@pytest.mark.operation
+@pytest.mark.usefixtures("_orders_last")
+def test_orders_outlast_a_drain_of_their_agent(play):
+    try:
+        said = play("playbooks/drain.yml", machines="mesos-slave1", mesos_slave_drain_overload="true")
+        assert "wait until it returns: shop/prod/redis." in said
+        assert "/srv/shop stay behind when these tasks move: shop/prod/web/" in said
+        assert list_running(REDIS) == {}
+    finally:
+        play("playbooks/undrain.yml", machines="mesos-slave1")
+    wait_until_running(REDIS, 1)
+    wait_until_running(WEB, 2)
 
 
 @pytest.mark.operation
