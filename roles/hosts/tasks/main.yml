@@ -5,7 +5,8 @@
 - name: Manage the cluster's entries in the hosts file
   aurora.cluster.hosts_file:
     block: "{{ hosts_block }}"
-    entries: "{{ __hosts_entries | default([]) }}"
+    # The fact only saves time. It is missing if its task was skipped or has failed.
+    entries: "{{ [] if hosts_state == 'absent' else __hosts_entries if __hosts_entries is defined else __hosts_wanted }}"
     # Settings may name a machine that has left the inventory, until aurora.cluster.resize has changed them everywhere.
     keep_reached_by: [/etc/default/*-cluster, /etc/aurora-cluster/*]
     state: "{{ hosts_state }}"

@@ -1,0 +1,8 @@
+---
+__hosts_staying: "{{ groups['aurora_cluster'] | default([]) | reject('in', hosts_leaving) }}"
+__hosts_rules:
+  candidates: "{{ hosts_candidates }}"
+  on_missing: "{{ hosts_on_missing }}"
+  domain: "{{ hosts_domain }}"
+  duplicates: "{{ hosts_duplicates }}"
+__hosts_wanted: "{{ __hosts_staying | aurora.cluster.hosts_entries(hostvars, **__hosts_rules) | aurora.cluster._hosts_lines }}"
