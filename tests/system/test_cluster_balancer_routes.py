@@ -7,6 +7,7 @@ import contextlib
 import csv
 import http.client
 import json
+import re
 import socket
 import subprocess
 from pathlib import Path
@@ -207,3 +208,8 @@ def test_tcp_follows_its_job_and_admits_only_machines_and_named_networks(balance
             assert ask_name(guest) == "new"
             with pytest.raises(ConnectionError):
                 ask_name(stranger)
+
+
+def test_the_page_of_routes_shows_only_routes(balancer):
+    tables = re.findall(r'<a class=px href="#([^"]+)"', request(balancer.status_port, "/routes")[1])
+    assert {name.partition(":")[0] for name in tables} == {"route"}
