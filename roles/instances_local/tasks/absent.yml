@@ -1,4 +1,14 @@
 ---
+- name: Ask which user runs the tasks
+  ansible.builtin.command: id -u
+  register: __instances_local_user
+  changed_when: false
+
+- name: Refuse a user other than root
+  ansible.builtin.fail:
+    msg: Nothing was changed. Removing the machine set {{ instances_local_cluster }} needs root. Run the command with sudo.
+  when: not ansible_check_mode and __instances_local_user.stdout != '0'
+
 - name: Find the machines in the set
   ansible.builtin.find:
     paths: "{{ instances_local_directory }}/machines"
