@@ -10,7 +10,7 @@ passed=/var/cache/aurora-cluster/passed
 # What the tests in $1 depend on. The tests of Aurora run playbooks, and tasks under the package `mesos`.
 state() {
   local sources=(embedded playbooks plugins roles/*/files constraints.txt pyproject.toml)
-  [[ "$1" != embedded/mesos/* ]] || sources=(embedded/mesos plugins/plugin_utils/_preflight/flags constraints.txt pyproject.toml)
+  [[ "$1" != embedded/mesos/* ]] || sources=(embedded/mesos plugins/plugin_utils/_preflight/flags roles/_common/vars constraints.txt pyproject.toml)
   {
     find -L "${sources[@]}" -type f -not -path '*/__pycache__/*' -print0 | sort -z | xargs -0 sha256sum
     dpkg-query --show

@@ -43,6 +43,16 @@ static void *create_context(const void *method) {
   return context;
 }
 
+/* OpenSSL 1.0 set options with a control command, which OpenSSL 3 ignores. Only the switches for SSL 3 to TLS 1.2
+ * are passed on, because other bits have changed their meaning. */
+static long control_context(void *context, int command, long number, void *pointer) {
+  enum { SET_OPTIONS = 32, VERSIONS = 0x1e000000 };
+  long (*control)(void *, int, long, void *) = find_function("SSL_CTX_ctrl");
+  long (*set_options)(void *, long) = find_function("SSL_CTX_set_options");
+  if (command == SET_OPTIONS) return set_options(context, number & VERSIONS);
+  return control(context, command, number, pointer);
+}
+
 /* Initialisation and locking are OpenSSL 3's own business now. */
 static long zero(void) { return 0; }
 static long one(void) { return 1; }
@@ -59,6 +69,7 @@ static const struct { const char *name, *renamed; void *function; } moved[] = {
     {"CRYPTO_set_dynlock_destroy_callback", 0, zero},
     {"CRYPTO_free", 0, free},
     {"SSL_CTX_new", 0, create_context},
+    {"SSL_CTX_ctrl", 0, control_context},
     {"SSLv23_method", "TLS_method", 0},
     {"SSL_state", "SSL_get_state", 0},
     {"SSL_get_peer_certificate", "SSL_get1_peer_certificate", 0},

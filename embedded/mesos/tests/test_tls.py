@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A real master with TLS, through the system's OpenSSL."""
 
+import contextlib
 import json
 import socket
 import ssl
@@ -8,7 +9,8 @@ import subprocess
 import urllib.request
 
 import pytest
-from conftest import ADDRESS, Daemon, daemon, free_port, wait_for
+import yaml
+from conftest import ADDRESS, REPOSITORY, Daemon, daemon, free_port, wait_for
 
 MESSAGE = (
     "POST /master/mesos.internal.UnregisterSlaveMessage HTTP/1.1\r\n"
@@ -31,9 +33,8 @@ class Master:
         return self.context.wrap_socket(plain, server_hostname=ADDRESS)
 
 
-@pytest.fixture(scope="module")
-def master(root, tmp_path_factory):
-    directory = tmp_path_factory.mktemp("tls")
+@contextlib.contextmanager
+def start_master(root, directory, **more):
     key, certificate = directory / "key.pem", directory / "cert.pem"
     subprocess.run(
         [
@@ -50,12 +51,37 @@ def master(root, tmp_path_factory):
         "LIBPROCESS_SSL_KEY_FILE": str(key),
         "LIBPROCESS_SSL_CERT_FILE": str(certificate),
     }
-    process = Daemon("tls", [*command, f"--hostname={ADDRESS}"], directory, settings)
+    process = Daemon("tls", [*command, f"--hostname={ADDRESS}"], directory, settings | more)
     try:
         wait_for("the master leads, over TLS", lambda: found.get("/state")["leader"])
         yield found
     finally:
         process.stop()
+
+
+@pytest.fixture(scope="module")
+def master(root, tmp_path_factory):
+    with start_master(root, tmp_path_factory.mktemp("tls")) as found:
+        yield found
+
+
+def test_the_ciphers_of_the_roles_serve_modern_clients_and_an_unchanged_mesos(root, tmp_path):
+    settings = yaml.safe_load((REPOSITORY / "roles/_common/vars/main.yml").read_text())["_common_libprocess_tls"]
+    with start_master(root, tmp_path, LIBPROCESS_SSL_CIPHERS=settings["LIBPROCESS_SSL_CIPHERS"]) as master:
+        master.context.maximum_version = ssl.TLSVersion.TLSv1_2
+        for offered, chosen in (("ECDHE+AESGCM", "ECDHE-"), ("AES128-SHA:AES256-SHA", "AES256-SHA")):
+            master.context.set_ciphers(offered)
+            with master.connect() as connection:
+                assert connection.cipher()[0].startswith(chosen)
+
+
+def test_tls_1_2_can_be_turned_off(root, tmp_path):
+    switches = {"LIBPROCESS_SSL_ENABLE_TLS_V1_2": "false", "LIBPROCESS_SSL_ENABLE_TLS_V1_3": "true"}
+    with start_master(root, tmp_path, **switches) as master:
+        master.context.maximum_version = ssl.TLSVersion.TLSv1_2
+        master.context.set_ciphers("AES256-SHA")
+        with pytest.raises(ssl.SSLError, match="PROTOCOL_VERSION"):
+            master.connect()
 
 
 def test_tls_goes_through_to_the_system_openssl(master):
