@@ -61,6 +61,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import (
     option_problems,
     owners,
 )
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.run import is_called
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles import (
     component,
     description,
@@ -157,6 +158,7 @@ class FilterModule(Filters):
             "_lock_hosts": hosts_of_plays.lock_hosts,
             "_silent_daemons": hosts_of_plays.silent_daemons,
             "_unseen": hosts_of_plays.unseen,
+            "_is_called": is_called,
             "_with_whole_values": hosts_of_plays.with_whole_values,
             "_chosen_machines": hosts_of_plays.list_chosen_machines,
             "_hosts_to_inspect": hosts_of_plays.list_hosts_to_inspect,
@@ -180,6 +182,7 @@ class FilterModule(Filters):
             "cluster_problems": cluster_problems.cluster_problems,
             "_choose_secrets": deployed_secrets.choose_directory,
             "_compare_secrets": deployed_secrets.compare_secrets,
+            "_describe_login": deployed_secrets.describe_login,
             "_secret_witnesses": deployed_secrets.list_witnesses,
             "machine_problems": machine_problems.machine_problems,
             "_build_machine_problems": machine_problems.find_build_machine_problems,

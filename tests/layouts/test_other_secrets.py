@@ -21,7 +21,7 @@ pytestmark = [
     pytest.mark.parametrize("cluster", [LAYOUT], indirect=True, ids=str),
 ]
 REFUSAL = "Nothing has been changed. This controller does not have the secrets that are deployed on one: "
-# docs/production.md gives the reasons. The last three remove or replace the secrets, so they do not run here.
+# The last three remove or replace the secrets, so they do not run here.
 UNCHECKED = {"audit", "backup", "client_settings", "collect", "hosts", "status", "verify"}
 LEFT_OUT = {"backup_schedule", "build", "bundle", "hosts_controller", "packages", "hosts_absent", "rotate", "reset"}
 # These end earlier on this cluster, or never reach a machine.

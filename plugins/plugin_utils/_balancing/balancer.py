@@ -24,6 +24,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoint
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.offered import bare, task_ports
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import InvalidValueError, read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security import certificates as security_certificates
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security import vault
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets, certificate_names
 
 CERTIFICATES = "cluster_balancer_certificates"
@@ -129,7 +130,9 @@ def balancer_certificates(hostvars: Any, groups: Groups, own_names: list[str], d
         if issued:
             others = [*own_names, *(route["host"] for route in cluster_routes(hostvars, groups) if not route["listen"])]
             names = [name for name in dict.fromkeys(issued + others * (ANY_HOST in issued)) if name != ANY_HOST]
-            certificate, key = Secrets(directory).certificate(f"{machine}.balancer", names)
+            store = Secrets(directory, encrypt=read(hostvars[machine], vault.SETTING))
+            store.review_vault()
+            certificate, key = store.certificate(f"{machine}.balancer", names)
             if not certificate or not key:
                 raise ValueError(f"{directory} has no ca.key to sign a certificate: specify certificate files instead")
             contents.update(dict.fromkeys(issued, certificate + key))

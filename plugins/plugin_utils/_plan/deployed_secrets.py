@@ -7,7 +7,9 @@ The ensembles are the witnesses, whatever --limit says. A new machine knows no s
 
 from __future__ import annotations
 
+import contextlib
 import os
+import shlex
 from collections.abc import Iterable, Mapping
 from typing import Any
 
@@ -21,12 +23,13 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader i
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import warn
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security import vault
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import PASSWORDS, Secrets
 
 Groups = Mapping[str, list[str]]
 AGENTS = ("mesos_slave",)
 MOST_AGENTS = 3  # to ask, in an inventory without ensembles
-COPY = "Copy the cluster's secrets directory there from the computer that deployed the cluster, or set the variable to your copy (docs/production.md)"
+COPY = "Copy the cluster's secrets directory there from the computer that deployed the cluster, or set the variable to your copy (docs/own-playbooks.md)"
 
 
 class Witnesses:
@@ -148,14 +151,31 @@ def compare_secrets(hostvars: Any, groups: Groups, source: Mapping[str, Any], as
         return f"Cannot read the secrets in {store.directory} (aurora_cluster_secrets_directory): {error}."
 
 
-def describe_other_secrets(hostvars: Any, groups: Groups, host: str) -> str:
-    """Return why a run with the variables of this host would be refused for its secrets, or ""."""
-    variables = hostvars[host]
+def _read_source(variables: Mapping[str, Any]) -> dict[str, Any]:
     beside_inventory = os.path.join(variables.get("inventory_dir") or ".", ".secrets")
-    source = {
+    return {
         "level": variables.get("aurora_cluster_security", "none"),
         "directory": variables.get("aurora_cluster_secrets_directory") or beside_inventory,
         "given": variables.get("aurora_cluster_secrets"),
         "replacing": False,
     }
-    return compare_secrets(hostvars, groups, source)
+
+
+def describe_other_secrets(hostvars: Any, groups: Groups, host: str) -> str:
+    """Return why a run with the variables of this host would be refused for its secrets, or ""."""
+    return compare_secrets(hostvars, groups, _read_source(hostvars[host]))
+
+
+def describe_login(hostvars: Any, host: str) -> str:
+    """The filter _describe_login: return how to log in to the web interfaces, or "" if they need no login."""
+    source = _read_source(hostvars[host])
+    if source["level"] == "none":
+        return ""
+    store = Secrets(source["directory"], source["given"])
+    if store.given.get("operator"):
+        return "Log in as operator, with the password in aurora_cluster_secrets.operator."
+    path = store.path("operator")
+    with contextlib.suppress(OSError):  # `verify` needs no secrets on the controller
+        if vault.is_encrypted(store.read_raw("operator") or b""):
+            return f"Log in as operator. This command shows the password: ansible-vault view {shlex.quote(path)}"
+    return f"Log in as operator, with the password in the file {path}"

@@ -5,6 +5,8 @@
 from __future__ import annotations
 
 import functools
+import hashlib
+import os
 
 from ansible import constants
 from ansible.utils.display import Display
@@ -14,3 +16,12 @@ from ansible.utils.display import Display
 def warn(line):
     """Show a warning at once. Display.warning() leaves it to the task's result, and those of skipped tasks are not always shown."""
     Display().display(f"[WARNING]: {line}", color=constants.COLOR_WARN, stderr=True)
+
+
+def is_first_time(event: str) -> bool:
+    """Return true once in a run, although each task has its own process."""
+    try:
+        os.mkdir(os.path.join(constants.DEFAULT_LOCAL_TMP, hashlib.sha256(os.fsencode(event)).hexdigest()))
+    except OSError as error:
+        return not isinstance(error, FileExistsError)
+    return True

@@ -18,9 +18,12 @@ import secrets
 import ssl
 import tempfile
 from collections.abc import Callable, Mapping
+from typing import Any
 
+from ansible import constants
 from ansible_collections.aurora.cluster.plugins.module_utils._durable import write_file
-from ansible_collections.aurora.cluster.plugins.plugin_utils._security import certificates
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import is_first_time, warn
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security import certificates, vault
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security.certificates import pem
 
 try:
@@ -58,20 +61,75 @@ def _private(path: str, flags: int) -> int:
 
 
 class Secrets:
-    """given: passwords that the user sets, by name; they are not written down."""
+    """given: passwords that the user sets, by name; they are not written down. encrypt: whether new secrets go into a vault."""
 
-    def __init__(self, directory: str, given: Mapping[str, str] | None = None) -> None:
+    def __init__(self, directory: str, given: Mapping[str, str] | None = None, encrypt: bool = False) -> None:
         self.directory, self.given = os.path.expanduser(directory), dict(given or {})
+        self.encrypt = encrypt
 
     def path(self, name: str) -> str:
         return os.path.join(self.directory, name)
 
-    def data(self, name: str) -> bytes | None:
+    def read_raw(self, name: str) -> bytes | None:
         try:
             with open(self.path(name), "rb") as stream:
                 return stream.read()
         except FileNotFoundError:
             return None
+
+    def data(self, name: str) -> bytes | None:
+        raw = self.read_raw(name)
+        return None if raw is None else vault.decrypt(name, raw)
+
+    def find_vault_password(self) -> tuple[str, Any] | None:
+        """Return what encrypts new secrets, or None for a plain directory; ValueError if this run lacks it.
+
+        An encrypted directory stays so without the setting, because git would commit a tracked file that has become plain.
+        """
+        for name in (*PASSWORDS, "ca.key"):
+            with contextlib.suppress(OSError):  # data() reports that, if the file is needed
+                if vault.is_encrypted(raw := self.read_raw(name) or b""):
+                    return vault.choose_password((name, raw))
+        return vault.choose_password(None) if self.encrypt or vault.HEADING in self._read_rules() else None
+
+    def _read_rules(self) -> str:
+        with contextlib.suppress(OSError):
+            return os.fsdecode(self.read_raw(".gitignore") or b"")
+        return ""
+
+    def _survey_files(self) -> tuple[str, list[str]]:
+        """Return the .gitignore that fits the files, and the secrets that it hides because they are plain."""
+        shared, plain = [], []
+        for name in sorted(os.listdir(self.directory)):
+            if name.startswith(".") or name.endswith(".old") or not os.path.isfile(self.path(name)):
+                continue
+            if vault.may_be_shared(self.read_raw(name) or b""):
+                shared.append(name)
+            elif name in PASSWORDS or name.endswith((".key", ".crt")):  # other files' readers may know no vault
+                plain.append(name)
+        return vault.compose_rules(self._read_rules(), shared), plain
+
+    def _update_rules(self) -> None:
+        """The file is the lock, so it is rewritten in place. It is never empty meanwhile."""
+        with open(self.path(".gitignore"), "r+b") as stream:
+            stream.write(os.fsencode(self._survey_files()[0]))
+            stream.truncate()
+
+    def review_vault(self) -> None:
+        """Require the vault's password of an encrypted directory. Once in a run, follow what the user has encrypted or decrypted."""
+        if not self.find_vault_password() or not os.path.isdir(self.directory):
+            return
+        if not is_first_time(f"review {self.directory}"):
+            return
+        rules, plain = self._survey_files()
+        if rules != self._read_rules() and os.access(self.directory, os.W_OK):
+            with self._locked():
+                self._update_rules()
+        if plain:
+            warn(
+                f"These files in {self.directory} are not encrypted: {', '.join(plain)}. "
+                "Before you commit, encrypt them with `ansible-vault encrypt`, and run aurora.cluster.plan."
+            )
 
     def read(self, name: str) -> str | None:
         data = self.data(name)
@@ -79,23 +137,33 @@ class Secrets:
 
     def _load(self, name: str, how: Callable[[bytes], object]):
         """Return what is in a file that is there; ValueError with its name where it cannot be used."""
+        data = self.data(name) or b""
         try:
-            return how(self.data(name) or b"")
+            return how(data)
         except ValueError as error:
             raise ValueError(f"invalid {name}: {error}".replace("FILE", name)) from None
 
     @contextlib.contextmanager
     def _locked(self):
         """Ansible's workers look for the same secret at the same time."""
+        self.find_vault_password()  # without it, nothing is written
         os.makedirs(self.directory, mode=0o700, exist_ok=True)
         with open(self.path(".gitignore"), "a", encoding="utf-8", opener=_private) as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
             if os.fstat(lock.fileno()).st_size == 0:
                 lock.write("*\n")
+                lock.flush()
             yield
 
     def _write(self, name: str, text: str) -> None:
-        write_file(self.path(name), text)
+        password = self.find_vault_password()
+        write_file(self.path(name), vault.encrypt(text, *password) if password and not name.endswith(".crt") else text)
+        if password:
+            self._update_rules()
+        is_discarded = self.directory.startswith(constants.DEFAULT_LOCAL_TMP)  # see choose_directory
+        if not is_discarded and is_first_time(f"write {self.directory}"):
+            keep = "Commit" if password else "Keep a copy of"
+            warn(f"This run creates secrets in {self.directory}. {keep} this directory, because later runs need it.")
 
     def _kept(self, name: str, make: Callable[[], str]) -> str:
         if (found := self.read(name)) is None:

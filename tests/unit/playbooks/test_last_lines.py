@@ -19,7 +19,7 @@ ROOT = Path(__file__).parents[3]
     [
         ("none", "aurora-scheduler=0.22.0+embedded10", ["This cluster has no passwords", "embedded"]),
         ("none", "aurora-scheduler=0.25.0", ["This cluster has no passwords"]),
-        ("tls", "aurora-scheduler=0.25.0", []),
+        ("tls", "aurora-scheduler=0.25.0", ["Log in as operator, with the password in the file /"]),
     ],
 )
 def test_notes_follow_the_addresses(tmp_path, security, program, lines):

@@ -160,7 +160,7 @@ def test_a_file_is_still_where_earlier_releases_had_it(built, tmp_path, name):
 
 
 def test_the_execution_environment_of_the_page_is_one(built, tmp_path):
-    definition = re.findall("```yaml\n(.*?)```", (ROOT / "docs/execution-environment.md").read_text(), re.DOTALL)[0]
+    definition = re.findall("```yaml\n(.*?)```", (ROOT / "docs/own-playbooks.md").read_text(), re.DOTALL)[-1]
     (archive,) = yaml.safe_load(definition)["additional_build_files"]
     shutil.copy(built, tmp_path / archive["src"])
     (tmp_path / "execution-environment.yml").write_text(definition)
