@@ -69,6 +69,35 @@ def test_a_machine_that_is_reached_another_way_and_yet_is_the_controller_is_know
         assert counts == {"zk1": changed, "localhost": 0}
 
 
+def test_a_resumed_run_writes_all_names(play, etc_hosts):
+    etc_hosts.write_bytes(BEFORE + block("10.0.0.1\tzk1\n"))
+    resume = ["--start-at-task", "Manage the cluster's entries in the hosts file", "--limit", "zk1"]
+    play("hosts", {"zk1": ZK1, "zk2": {**ZK2, "ansible_connection": "local"}}, *resume)
+    assert etc_hosts.read_bytes() == BEFORE + block("10.0.0.1\tzk1\n", "10.0.0.2\tzk2\n")
+
+
+def test_the_controller_gets_names_without_the_switch_only_if_the_playbook_is_called_by_name(play, etc_hosts, tmp_path):
+    (tmp_path / "own.yml").write_text("[import_playbook: aurora.cluster.hosts_controller]")
+    play(os.path.relpath(tmp_path / "own", ROOT / "playbooks"), {"zk2": ZK2})
+    assert etc_hosts.read_bytes() == BEFORE
+    play("hosts_controller", {"zk2": ZK2})
+    assert etc_hosts.read_bytes() == BEFORE + block("198.51.100.2\tzk2\n")
+
+
+@pytest.mark.parametrize(
+    ("machine", "arguments", "remedy"),
+    [
+        (ZK2, ["--limit", "zk"], "Run the playbook without --limit"),
+        (ZK2, ["-e", "hosts_manage_controller=no"], "add -e hosts_manage_controller=true"),
+        (ZK2, ["-e", "hosts_manage=no"], "add -e hosts_manage=true"),
+        (ZK1, [], "also the machine zk. Run aurora.cluster.hosts"),
+    ],
+)
+def test_a_call_by_name_does_not_succeed_without_the_names(play, etc_hosts, machine, arguments, remedy):
+    _counts, said = play("hosts_controller", {"zk": machine}, *arguments, succeeds=False)
+    assert (remedy in said, etc_hosts.read_bytes()) == (True, BEFORE)
+
+
 def test_names_go_from_the_controller_whatever_the_switch_says(play, etc_hosts):
     machines = {"zk2": ZK2}
     counts, _said = play("hosts_controller", machines, hosts_manage_controller=True)
