@@ -150,6 +150,7 @@ class Demo:
             serverset_path="/aurora/scheduler",
             native_log_zk_group_path="/aurora/log",
             native_log_file_path=self.root / "log",
+            executor_user=self.run("id", "--user", "--name").strip(),
             backup_dir=self.root / "backups",
             thermos_executor_path=self.root / "usr/share/aurora/bin/thermos_executor.pex",
             thermos_executor_flags=f"--nosetuid --nosetuid-health-checks --no-limits --announcer-ensemble={zookeeper}",
