@@ -11,8 +11,8 @@
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
     __hosts_by_name: "{{ _run_imported is undefined and 'hosts_controller' | aurora.cluster._is_called }}"
     # The play sees the command line and the variables of an import. Only hostvars has those of the inventory.
-    __has_work: "{{ hostvars is not defined or __removing
-      or 'hosts_manage_controller' | aurora.cluster._read or 'hosts_manage_controller' | aurora.cluster._read(hostvars.localhost) }}"
+    __has_work: "{{ hostvars is not defined or __removing or __switched_on }}"
+    __switched_on: "{{ 'hosts_manage_controller' | aurora.cluster._read or 'hosts_manage_controller' | aurora.cluster._read(hostvars.localhost) }}"
     __controller: "{{ hostvars.localhost.inventory_hostname }}" # an inventory may call it 127.0.0.1
     __removing: "{{ [hosts_state, hostvars.localhost.hosts_state] | select('defined') | reject('equalto', 'present') | length > 0 }}"
   tasks:

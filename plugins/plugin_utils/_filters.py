@@ -61,7 +61,6 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import (
     option_problems,
     owners,
 )
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.run import is_called
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles import (
     component,
     description,
@@ -158,7 +157,7 @@ class FilterModule(Filters):
             "_lock_hosts": hosts_of_plays.lock_hosts,
             "_silent_daemons": hosts_of_plays.silent_daemons,
             "_unseen": hosts_of_plays.unseen,
-            "_is_called": is_called,
+            "_is_called": hosts_of_plays.is_called,
             "_with_whole_values": hosts_of_plays.with_whole_values,
             "_chosen_machines": hosts_of_plays.list_chosen_machines,
             "_hosts_to_inspect": hosts_of_plays.list_hosts_to_inspect,

@@ -4,14 +4,17 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Mapping
 from typing import Any
 
+from ansible import context
 from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES, PORTLESS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.core_version import core_problem
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.other_machines import find_given
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import COLLECTION
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw, telling
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import PLAN
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import NEW
@@ -170,3 +173,12 @@ def with_whole_values(hosts: str) -> str:
         raise AnsibleError(too_old)
     require_whole()
     return hosts
+
+
+def is_called(playbook: str) -> bool:
+    """The filter _is_called: return whether the command line itself names this playbook of the collection."""
+    file = os.path.realpath(os.path.join(COLLECTION, "playbooks", f"{playbook}.yml"))
+    names = context.CLIARGS.get("args") or ()
+    return any(
+        name.removesuffix(".yml") == f"aurora.cluster.{playbook}" or os.path.realpath(name) == file for name in names
+    )

@@ -44,11 +44,6 @@ def list_running_playbooks() -> frozenset[str]:
     return _follow_imports(tuple(context.CLIARGS.get("args") or ()))
 
 
-def is_called(playbook: str) -> bool:
-    """The filter _is_called: return whether the command line itself names this playbook of the collection."""
-    return any(_locate(name, Path()) == PLAYBOOKS / f"{playbook}.yml" for name in context.CLIARGS.get("args") or ())
-
-
 def describe_unread_variables(wanted: Set[str]) -> Iterator[str]:
     """Yield a warning for each file beside a user's playbook that sets a wanted name. Ansible gives its variables only to that playbook's own plays."""
     directories = {_locate(name, Path()).parent for name in context.CLIARGS.get("args") or ()} - {PLAYBOOKS}
