@@ -10,8 +10,7 @@
     expectation: >-
       {{ inventory_hostname }}: expected ZooKeeper to serve requests on port {{ zookeeper_client_port }} within {{ zookeeper_health_timeout }} s
       (zookeeper_health_timeout). A majority of the servers ({{ groups['zookeeper'] | join(', ') }}) must be up and able to reach each other on ports
-      {{ zookeeper_peer_port }} and {{ zookeeper_election_port }}.{{ __zookeeper_serial if __zookeeper_in_batches else '' }}
-  vars:
-    __zookeeper_in_batches: "{{ __aurora_cluster_plan is undefined and ansible_play_batch | length < ansible_play_hosts | length }}"
-    __zookeeper_serial: " This play uses `serial`, so the servers of a new ensemble cannot start together. Remove `serial` for the first run."
+      {{ zookeeper_peer_port }} and {{ zookeeper_election_port }}.
+      {%- if __aurora_cluster_plan is undefined and ansible_play_batch | length < ansible_play_hosts | length %}
+      This play uses `serial`, so the servers of a new ensemble cannot start together. Remove `serial` for the first run.{% endif %}
   when: not ansible_check_mode

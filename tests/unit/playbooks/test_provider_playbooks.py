@@ -48,3 +48,11 @@ def test_a_part_of_the_machines_is_refused(tmp_path, playbook):
         env={**os.environ, "ANSIBLE_NOCOLOR": "1"},
     )
     assert (result.returncode, "Run the playbook without --limit." in result.stdout) == (2, True), result.stdout
+
+
+def test_only_root_destroys_local_machines(tmp_path):
+    (tmp_path / "id").write_text("#!/bin/sh\necho 1000\n")
+    (tmp_path / "id").chmod(0o755)
+    environment = {**os.environ, "CLUSTER": "unmade", "PATH": f"{tmp_path}:{os.environ['PATH']}"}
+    result = run_ansible(["ansible-playbook", "playbooks/destroy.yml"], cwd=ROOT, env=environment)
+    assert (result.returncode, "set unmade needs root" in result.stdout) == (2, True), result.stdout
