@@ -97,7 +97,7 @@ class KilledFirstRun(KilledRun):
 
 
 class Expired(Fault):
-    causes, alerts = ("expired",), "Certificate"
+    causes, alerts = ("expired",), "Certificate|DoesNotAnswer"
 
     def list_machines(self) -> list[str]:
         return self.cluster.machines
