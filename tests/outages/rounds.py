@@ -19,7 +19,7 @@ from outages.verdicts import Verdict, find_wrong_blame, names_cause, read_verdic
 from outages.watch import MAJORITY, Watch, watch
 
 SETTLING = 30  # seconds in which sessions expire, and daemons notice a fault
-LONGEST_ALERT = 600
+LONGEST_ALERT = 480  # seconds after the faults; the alert for a full disk waits five minutes
 WARNING = re.compile(r"\b(stop|restart)\w*\b.*\b(together|with the other members)\b", re.IGNORECASE)
 
 
@@ -33,8 +33,10 @@ class Round:
     def __init__(self, cluster: Cluster, story: Story) -> None:
         self.cluster, self.story = cluster, story
         self.faults: list[Fault] = []
-        self.begun: list[Fault] = []
+        self.active: list[Fault] = []
+        self.began = time.monotonic()
         self.findings: list[str] = []
+        self.verdict: Verdict | None = None  # the last one, unless something has changed since
         self.old_alerts = {alert["activeAt"] for alert in truth.list_alerts(cluster, cluster.monitors)}
         self.drained = self.find_machine(story.operation) if story.operation.kind == "drain" else ""
 
@@ -74,13 +76,14 @@ class Round:
             self.faults.append(KINDS[step.kind](self.cluster, step.daemon, self.find_machine(step), chance))
         for step, fault in zip(self.story.faults, self.faults):
             self.cluster.note(f"fault {step} on {', '.join(fault.list_machines())}")
-            self.begun.append(fault)
+            self.active.append(fault)
             fault.begin()
+        self.began = time.monotonic()
         time.sleep(SETTLING)
 
     def end_faults(self) -> None:
-        while self.begun:
-            self.begun.pop().end()
+        while self.active:
+            self.active.pop().end()
         self.cluster.note("the outside causes are gone")
 
     def list_sound(self, daemon: str) -> list[str]:
@@ -88,7 +91,7 @@ class Round:
         return [machine for machine in self.cluster.machines if machine not in harmed]
 
     def list_reachable(self) -> list[str]:
-        isolated = {fault.machine for fault in self.begun if fault.isolates}
+        isolated = {fault.machine for fault in self.active if fault.isolates}
         return [machine for machine in self.cluster.machines if machine not in isolated]
 
     def has_expired(self) -> bool:
@@ -117,7 +120,8 @@ class Round:
         self.report(problem, when)
 
     def ask_status(self) -> Verdict:
-        return read_verdict(self.cluster.try_play("status"))
+        self.verdict = read_verdict(self.cluster.try_play("status"))
+        return self.verdict
 
     def check_status(self) -> None:
         # A daemon that is just restarting may be named once. A false "healthy" gets no second chance.
@@ -156,7 +160,7 @@ class Round:
             self.cluster.note(f"alerts: {names}")
             return ""
 
-        self.report(wait_until_right(find_silence, LONGEST_ALERT))
+        self.report(wait_until_right(find_silence, self.began + LONGEST_ALERT - time.monotonic()))
 
     @contextlib.contextmanager
     def count_losses(self, when: str) -> Iterator[Watch]:
@@ -182,6 +186,7 @@ class Round:
         step = dataclasses.replace(self.story.operation, place=self.drained)
         if step.kind == "none":
             return
+        self.verdict = None
         with self.count_losses(f"during {step}") as seen:
             outcome, missing = operations.RUN[step.kind](self.cluster, step)
         self.check_stops(seen, outcome, f"during {step}", recovers=self.has_expired())
@@ -196,7 +201,9 @@ class Round:
         commands_left, deadline = len(self.faults), time.monotonic() + PATIENCE
         if any(type(fault).end is not Fault.end for fault in self.faults):
             self.find_daemon_problem(4 * SETTLING)  # the time to heal by itself
-        while not (verdict := self.ask_status()).healthy:
+            self.verdict = None
+        while not (verdict := self.verdict or self.ask_status()).healthy:
+            self.verdict = None
             if verdict.commands and commands_left:
                 self.run_advice(verdict.commands[0], is_last=commands_left == 1)
                 commands_left, deadline = commands_left - 1, time.monotonic() + 4 * SETTLING

@@ -12,7 +12,7 @@ from outages.faults import CutOff, Fault, PowerCut
 HEAD = re.compile(r"^\S+ is (healthy|unhealthy:)$\n?((?:[- ] .*\n)*)(?:What to do:\n((?:[- ] .*\n)*))?", re.MULTILINE)
 # A refusal may name a cause in other words than `status`.
 SYNONYMS = {
-    "disk is full": "no space left|has only 0 mib free",
+    "disk is full": "no space left|has only [0-9]+ mib free",
     "is stopped": "is down",
     "does not answer": "timed out",
     "cannot reach": "timed out",
