@@ -9,7 +9,7 @@ import time
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.client import Job
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.errors import CloudError
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.plan import is_leaving, is_ours
-from ansible_collections.aurora.cluster.plugins.module_utils._clouds.provider import MOVING
+from ansible_collections.aurora.cluster.plugins.module_utils._clouds.provider import FAILED, MOVING, STOPPED
 
 PROGRESS_INTERVAL = 30
 
@@ -107,9 +107,13 @@ class Apply:
         except CloudError:
             # The next run finds and names them.
             return
-        for step, ident in self._failures:
-            machine = machines.get(ident)
-            if machine and machine.state in self._provider.failed_states and ident not in self._there:
+        for step, job in self._failures:
+            machine = machines.get(job.resource)
+            if not machine or machine.id in self._there:
+                continue
+            # After a dropped job, nothing is wrong with a stopped machine. The next run starts it.
+            unstarted = machine.state == STOPPED and not job.dropped
+            if machine.state == FAILED or (unstarted and self._provider.discards_unstarted(step.wanted)):
                 self._start(step, "tidied", self._provider.destroy, machine)
         self._wait()
 
@@ -173,7 +177,7 @@ class Apply:
             if isinstance(result, CloudError):
                 self._fail(step.name, result)
                 if outcome == "deployed" and job.resource and not result.outcome_unknown:
-                    self._failures.append((step, job.resource))
+                    self._failures.append((step, job))
                 continue
             self.done.setdefault(outcome, []).append(step.name)
             if outcome == "deployed" and not (self._provider.tags_with_deployment or job.tagged):

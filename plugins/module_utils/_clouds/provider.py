@@ -123,8 +123,12 @@ class Part:
         """What there is, for the difference, if it is to be removed with the machines `going`; else None, and perhaps
         a warning that says why. `staying` are all other machines. `whole`: nothing of the cluster shall stay."""
 
-    def detach(self) -> None:
-        """Remove what is found only through the machines that go. Without them, the next run could not finish that."""
+    def detach(self) -> bool:
+        """Remove what is found only through the machines that go. Without them, the next run could not finish that.
+
+        True if the machines may be unreachable from now on.
+        """
+        return False
 
     def remove(self):
         """Remove it. False if it turned out to stay, with a warning."""
@@ -172,8 +176,6 @@ class Provider:
     """
 
     tags_with_deployment = False
-    # The states in which a failed deployment leaves a machine that never ran.
-    failed_states: tuple = (FAILED,)
 
     def __init__(self, module, on_progress):
         """`on_progress` is for client.wait."""
@@ -217,6 +219,10 @@ class Provider:
     def deploy(self, wanted):
         """Start the deployment of a Wanted; a client.Job whose `resource` is the machine's id, where it is told."""
         raise NotImplementedError
+
+    def discards_unstarted(self, wanted: Wanted) -> bool:
+        """Whether to destroy a new machine that is stopped because it failed to start."""
+        return False
 
     def start(self, machine):
         """Start a machine that is stopped; a Job."""

@@ -47,6 +47,7 @@ class Run:
         self.there = set()
         # Why parts could not be detached from the machines that go.
         self.undetached = {}
+        self.detached = False
 
     def run(self):
         problems = wish_problems(self.params, self.provider.missing)
@@ -132,7 +133,7 @@ class Run:
         """A refusal keeps no machine from going, because machines cost money."""
         for part in parts:
             try:
-                part.detach()
+                self.detached = part.detach() or self.detached
             except CloudError as error:
                 self.undetached[part.label] = str(error)
 
@@ -206,6 +207,11 @@ class Run:
             if removed or not is_leaving(machine):
                 said = f"Skipped because the machine is still in state {machine.facts['state']}. Check the machine in the cloud console, then run again."
                 failed.setdefault(str(machine), []).append(said)
+        for step in plan.steps:
+            if self.detached and step.action == "destroy" and step.name in failed:
+                failed[step.name].append(
+                    "Its public access may be gone already. To keep the machine, list it and provision."
+                )
         ours = self.ours(plan, failed)
         listed_anew = False
         for part in parts:

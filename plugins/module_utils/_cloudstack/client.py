@@ -45,7 +45,7 @@ else:
 
 READS = ("list", "get", "query")
 QUERY_JOB = "queryAsyncJobResult"
-INTERNAL = 530
+BAD_PARAMETER, INTERNAL = 431, 530
 # Listings that only names are looked up in. What one of them hides is told as missing, and makes nothing twice.
 LOOKUPS = (
     "listDiskOfferings",
@@ -181,6 +181,18 @@ class CloudStack(client.Client):
                 raise
             return {}
 
+    @cached_property
+    def may_start(self) -> bool:
+        """Whether the account may start machines. The server checks that before it finds that no machine is named."""
+        command = "startVirtualMachine"
+        try:
+            self.patiently(command, lambda: self._once(command, {}), reads=True)
+        except CloudStackError as error:
+            if not error.refused:
+                raise
+            return bool(error.code == BAD_PARAMETER)
+        return False
+
     def internal(self, error):
         return error.code == INTERNAL
 
@@ -198,8 +210,7 @@ class CloudStack(client.Client):
         code = result.get("errorcode") or answer.get("jobresultcode") or INTERNAL
         said = said_in(result) or f"job {job.jobid} failed and the server gave no reason"
         error = self._api_error(job.command, 200, {}, {**result, "errorcode": code, "errortext": said})
-        # Nothing is wrong with a machine whose job the server has dropped. The next run finds how far the job got.
-        error.outcome_unknown = "management server restart" in said
+        job.dropped = not said_in(result) or "management server restart" in said
         return self._instead(job, error) if job.otherwise else error
 
     def _instead(self, job, error):
@@ -224,8 +235,6 @@ class CloudStack(client.Client):
         if other is None:
             return result
         job.command, job.jobid, job.otherwise, job.then = other.command, other.jobid, other.otherwise, other.then
-        if other.resource not in (None, job.resource):
-            job.resource, job.tagged = other.resource, False
         return other.result
 
     def _failure(self, command, result):

@@ -69,17 +69,18 @@ class Destruction:
                 raise
             self._remains[machine.id] = str(machine)
             self._warnings.append(
-                f"The name {machine} cannot be reused until the cloud expunges the machine, because the cloud refused "
+                f"The name {machine} may be unusable until the cloud expunges the machine, because the cloud refused "
                 f"to rename it: {error.text} ({error.code})."
             )
         return self._cloud.start_or(partial(self._undo_renaming, machine), "destroyVirtualMachine", **params)
 
     def _undo_renaming(self, machine: Machine, error: CloudStackError) -> None:
         """A machine that was not destroyed would get the new name as its host name at its next start."""
-        if self._remains.pop(machine.id) != str(machine) and error.refused:
+        renamed = self._remains.pop(machine.id) != str(machine)
+        if error.refused:  # also after a failed renaming: the server stores the name before it updates DNS
             with suppress(CloudStackError):  # the next run tries again
                 restore_name(self._cloud, machine)
-                if machine.row.get("name") == machine.name:
+                if renamed and machine.row.get("name") == machine.name:
                     self._cloud.changes -= 2  # there and back
 
     def foresee(self, machines: list[Machine]) -> None:

@@ -18,8 +18,6 @@ from ansible_collections.aurora.cluster.plugins.module_utils._clouds.rows import
 
 # Servers refuse a request whose expiry, ten minutes ahead, has passed or lies more than 15 minutes ahead.
 CLOCK_SKEW = 240
-# The cloud lacks the command, or the account's role forbids it. Older servers say 401 for that.
-FORBIDDEN = (401, 432, 531)
 LIMIT = "The account has reached a resource limit: delete unused resources or request a higher limit."
 SECOND_FACTOR = "The account requires two-factor authentication: use the API key of a service account."
 BY_CODE = {
@@ -43,6 +41,11 @@ BY_TEXT = (
         "The zone is not accepting new machines: use a different zone, or contact your cloud provider.",
     ),
     (r"maximum number|resource limit|limit (is|has been) (reached|exceeded)|exceed\w* .*\blimit\b", LIMIT),
+    (
+        r"unable to acquire guest ip",
+        "The private address is taken, or the network has none left. A destroyed machine keeps its address until it is expunged: "
+        "use a different address, or ask your cloud provider to expunge the machine.",
+    ),
     (r"find a job by id", "The cloud no longer has a record of the job: run again to check the result."),
     (r"delete ?protection", "To delete the resource, first disable its delete protection in the cloud."),
     (

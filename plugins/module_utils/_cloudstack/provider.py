@@ -29,7 +29,6 @@ from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.client 
     from_options,
 )
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.destruction import Destruction
-from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.errors import FORBIDDEN
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.host import facts
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.instance_group import InstanceGroup
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.listing import find_scope, list_machines
@@ -83,8 +82,6 @@ def machine_of(row):
 
 
 class CloudStackProvider(provider.Provider):
-    failed_states = (provider.FAILED, provider.STOPPED)
-
     def __init__(self, module, on_progress):
         super().__init__(module, on_progress)
         self.client = from_options(
@@ -216,30 +213,29 @@ class CloudStackProvider(provider.Provider):
         if wish["size"]:
             params["details"] = [wish["size"]]
         params.update(self.scope)
-        # A role that forbids even this question lists its commands one by one, and may lack the commands that follow.
-        if not self.client.capabilities:
+        if not self.client.may_start:
             return self.client.start("deployVirtualMachine", **params)
         # A deployment that fails to start leaves the state Error, in which a machine cannot give up its name.
         otherwise = partial(self._deploy_without_startvm, params)
         job = self.client.start_or(otherwise, "deployVirtualMachine", startvm=False, **params)
-        return self.client.chain(job, lambda row: self._start_new(machine_of({"id": job.resource, **row}), params))
+        return self.client.chain(job, lambda row: self._start_new(machine_of({"id": job.resource, **row})))
 
     def _deploy_without_startvm(self, params: dict, error: CloudStackError) -> Job | None:
         refused = error.refused and "startvm" in error.text.lower()
         return self.client.start("deployVirtualMachine", **params) if refused else None
 
-    def _start_new(self, machine: Machine, params: dict) -> Job | None:
-        """An account that may deploy machines but not start them gets the machine again, in one step."""
-        if machine.state == provider.RUNNING or not machine.id:
-            return None
-        try:
-            return self.start(machine)
-        except CloudStackError as error:
-            if error.code not in FORBIDDEN:
-                raise
-        return self.client.chain(
-            self.destroy(machine), lambda _row: self.client.start("deployVirtualMachine", **params)
+    def _start_new(self, machine: Machine) -> Job | None:
+        """A cloud may ignore startvm."""
+        return self.start(machine) if machine.id and machine.state != provider.RUNNING else None
+
+    def discards_unstarted(self, wanted: provider.Wanted) -> bool:
+        if not wanted.wish["address"] or self._destruction.expunges():
+            return True
+        self.warnings.append(
+            f"Keeping {wanted.name} stopped, because a destroyed machine would block its address. The next run starts it. "
+            "For a smaller offering, also change the machine's offering in the cloud console."
         )
+        return False
 
     def start(self, machine):
         return self.client.start("startVirtualMachine", id=machine.id)

@@ -332,8 +332,9 @@ class PublicAccess(Part):
         self.warnings += self._removal.warnings
         return texts or None
 
-    def detach(self) -> None:
+    def detach(self) -> bool:
         self._removal.detach()
+        return True
 
     def remove(self):
         self._removal.carry_out()

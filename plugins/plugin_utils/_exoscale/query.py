@@ -88,10 +88,12 @@ def _read_networks(extras: Extras, zone: str, machines: list[dict]) -> dict[str,
     """Return the machines' private networks by id. Exoscale's own tool asks for each one, because a listing may lack the leases."""
     ids = {text(card.get("id")) for row in machines for card in rows(row.get("private-networks"))} - {None}
     networks = {ident: extras.ask("get-private-network", zone, id=ident) for ident in sorted(ids)}
-    if "get-private-network" in extras.refused:
+    if not all(networks.values()):
         # A key's role may permit only the listing.
         listed = extras.ask("list-private-networks", zone).get("private-networks")
-        return {text(network.get("id")): network for network in rows(listed)}
+        for network in rows(listed):
+            ident = text(network.get("id"))
+            networks[ident] = networks.get(ident) or network
     return networks
 
 

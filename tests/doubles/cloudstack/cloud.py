@@ -17,7 +17,6 @@ from ..state import State, known_id, public
 __all__ = ["ApiError", "Cloud", "Fault", "User", "known_id", "now", "public"]
 
 PENDING, DONE, FAILED = 0, 1, 2
-RESTARTED = "job cancelled because of management server restart or shutdown"
 
 
 class ApiError(Exception):
@@ -74,10 +73,10 @@ class Cloud(State):
         return str(uuid.uuid4())
 
     def settle(self) -> None:
-        """What was running when the server ended has failed."""
+        """What was running when the server ended has failed, without a reason."""
         for job in self.jobs.values():
             if job["jobstatus"] == PENDING:
-                job.update(jobstatus=FAILED, jobresultcode=530, jobresult=ApiError(530, RESTARTED).body())
+                job.update(jobstatus=FAILED, jobresultcode=530)
         for row in self.rows["machine"]:
             settled = {"Starting": "Stopped", "Stopping": "Running", "Expunging": "Destroyed"}
             row["state"] = settled.get(row["state"], row["state"])

@@ -130,6 +130,20 @@ def test_a_run_that_is_killed_before_any_of_its_changes_is_finished_by_the_next(
     assert changes >= 4
 
 
+@pytest.mark.slow
+def test_a_killed_first_run_is_finished_and_destroy_names_an_address_that_missed_its_tag(run, kill, double):
+    wanted, before = isolated("a", network="cluster"), json.dumps(double.cloud.rows)
+    changes, untagged = 1, []
+    while kill(changes, **wanted):
+        assert (run(**wanted)["failed"], alive(double), reached(double)) == (False, {"a": "Running"}, {"a": 2201})
+        said = " ".join(run(cluster="blue", state="absent")["warnings"])
+        untagged += [f"{row['ipaddress']}, which may incur" in said for row in double.cloud.rows["publicipaddress"]]
+        double.cloud.rows.clear()
+        double.cloud.rows.update(json.loads(before))
+        changes += 1
+    assert untagged == [True]
+
+
 @pytest.mark.parametrize("name", ["a", "a" * 48 + "-b", "a" * 63])
 def test_provision_after_a_killed_destroy_gives_the_machine_its_name_back(run, kill, double, name):
     wanted = {"cluster": "blue", "machines": [machine(name)]}
@@ -161,10 +175,16 @@ def test_a_cloud_that_refuses_a_call_is_served_without_it(run, double, command):
     assert alive(double) == {"a": "Running"}
 
 
+def test_a_role_that_may_neither_start_nor_rename_deploys_in_one_step(run, double):
+    forbid(double, "startVirtualMachine", "updateVirtualMachine")
+    done = run(cluster="blue", machines=[machine("a")])
+    assert (done["failed"], done["warnings"], names(double), alive(double)) == (False, [], ["a"], {"a": "Running"})
+
+
 def test_a_cloud_that_refuses_startvm_deploys_in_one_step(run, double):
     double.cloud.faults.append(Fault("deployVirtualMachine", "Unknown parameter startvm", 431, where="call"))
     assert run(cluster="blue", machines=[machine("a")])["deployed"] == ["a"]
-    assert (alive(double), double.cloud.calls["startVirtualMachine"]) == ({"a": "Running"}, 0)
+    assert alive(double) == {"a": "Running"}
 
 
 def test_a_cloud_that_refuses_the_renaming_keeps_only_the_name(run, double):
@@ -172,5 +192,25 @@ def test_a_cloud_that_refuses_the_renaming_keeps_only_the_name(run, double):
     run(**isolated("a"))
     done = run(purge=True, **isolated("b"))
     assert (done["failed"], done["destroyed"], reached(double)) == (False, ["a"], {"b": 2201})
-    assert "The name a cannot be reused" in done["warnings"][0]
+    assert "The name a may be unusable" in done["warnings"][0]
     assert "destroyed but not yet expunged" in run(**isolated("a", "b"))["failed_parts"]["a"]
+
+
+def test_a_failed_start_does_not_block_a_fixed_address(run, double):
+    wanted = {
+        "cluster": "blue",
+        "machines": [machine("a", zone="advanced", networks=["storage"], address="10.202.0.9")],
+    }
+    double.cloud.faults.append(Fault("startVirtualMachine"))
+    assert "Keeping a stopped" in run(**wanted)["warnings"][0]
+    assert run(**wanted)["started"] == ["a"]
+    run(cluster="blue", state="absent")
+    assert "A destroyed machine keeps its address" in run(**wanted)["msg"]
+
+
+def test_a_machine_that_the_cloud_refuses_to_purge_can_be_kept(run, double):
+    run(**isolated("a", "b"))
+    double.cloud.faults.append(Fault("destroyVirtualMachine", "snapshot in progress", 530))
+    assert "public access may be gone" in run(purge=True, **isolated("a"))["failed_parts"]["b"]
+    assert names(double) == ["a", "b"]
+    assert (run(**isolated("a", "b"))["deployed"], reached(double)) == ([], {"a": 2201, "b": 2202})
