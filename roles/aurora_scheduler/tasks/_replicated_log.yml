@@ -22,7 +22,9 @@
           {{ inventory_hostname }}: the scheduler has no replicated log in {{ aurora_scheduler_log_file_path }} (aurora_scheduler_log_file_path), and
           this run could not check whether the other schedulers have one. Run the playbook again without --limit to include all of {{ groups['aurora_scheduler']
           | join(', ') }}.
-      when: __aurora_scheduler_looks | length < groups['aurora_scheduler'] | length
+      when:
+        - __aurora_scheduler_looks | length < groups['aurora_scheduler'] | length
+        - not (__aurora_scheduler_began and __aurora_cluster_gone | default([]) | length > 0) # restore_gone
 
     - name: Check that a quorum of schedulers has the replicated log
       ansible.builtin.fail:
