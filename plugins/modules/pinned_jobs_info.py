@@ -73,7 +73,7 @@ def list_notes(params: dict[str, Any]) -> list[str]:
     crons = [job for job in leader.call("getJobs").get("configs", []) if job.get("cronSchedule")]
     tasks = leader.call("getTasksWithoutConfigs", query=query).get("tasks", [])
     agents = maintenance.Mesos(members["mesos_master"]).state()["slaves"] if tasks or crons else []
-    looks = {look["item"]["agent"]: look for look in params["looks"]}
+    looks = {look["__agent"]["agent"]: look for look in params["looks"]}
     notes = []
     for name in names:
         leaving = names if params["together"] else [name]

@@ -51,7 +51,7 @@ def describe_drain(
     if look is None:
         return found
     host = next((agent.get("attributes", {}).get("host", name) for agent in agents if agent["hostname"] == name), name)
-    for path, role in look["item"]["directories"].items():
+    for path, role in look["__agent"]["directories"].items():
         if role in moving and path in look.get("used", [path]):
             files = "The files" if "used" in look else f"Cannot look at {name}. Any files"
             found.append(

@@ -2,11 +2,12 @@
 # Names the jobs that wait for mesos_slave_drain_agents, and the tasks that leave files on these agents.
 - name: Find the directories of job roles that have files
   aurora.cluster.job_directories_info:
-    paths: "{{ item.directories | list }}"
-  delegate_to: "{{ item.machine }}"
+    paths: "{{ __agent.directories | list }}"
+  delegate_to: "{{ __agent.machine }}"
   loop: "{{ mesos_slave_drain_agents | aurora.cluster._agent_directories(groups['mesos_slave'] | default([]), hostvars) }}"
   loop_control:
-    label: "{{ item.machine }}"
+    loop_var: __agent
+    label: "{{ __agent.machine }}"
   register: __mesos_slave_directory_looks
   # A broken agent is a reason for a drain. The next task reports that it did not answer.
   ignore_unreachable: true

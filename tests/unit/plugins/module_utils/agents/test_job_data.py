@@ -7,7 +7,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._agents.job_data im
 AGENTS = [
     {"hostname": host, "active": True, "attributes": {"host": host, "rack": rack}} for host, rack in ("ax", "bx", "cy")
 ]
-LOOK = {"item": {"directories": {"/srv/shop": "shop", "/srv/blog": "blog"}}}
+LOOK = {"__agent": {"directories": {"/srv/shop": "shop", "/srv/blog": "blog"}}}
 
 
 def make_task(constraints):
