@@ -70,7 +70,7 @@ def read_replicas(session: znodes.Session, path: str) -> dict[str, str]:
     with znodes.unless_gone():
         for node in [posixpath.join(group, name) for name in session.children(group)]:
             with znodes.unless_gone():
-                found[node] = session.read(node).partition("@")[2]
+                _process, _at, found[node] = session.read(node).partition("@")  # log-replica(1)@IP:PORT
     return found
 
 
