@@ -195,6 +195,7 @@ import json
 import math
 import os
 import re
+import tempfile
 import time
 
 from ansible.module_utils.basic import AnsibleModule
@@ -343,8 +344,7 @@ def written(module: AnsibleModule) -> str | None:
     """The path of the job file, which is made of the content where that is given."""
     if module.params["content"] is None:
         return module.params["file"]
-    top = os.path.join(module.tmpdir, "job")
-    os.mkdir(top)
+    top = tempfile.mkdtemp(dir=module.tmpdir)
     extract_archives(module.run_command, module.params["archives"], top)
     path = os.path.join(top, ".content.aurora" if "." in module.params["archives"] else "content.aurora")
     with open(path, "w", encoding="utf-8") as file:

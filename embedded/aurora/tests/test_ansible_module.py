@@ -182,6 +182,7 @@ def test_change_that_nobody_reads_is_finished_and_has_its_own_exit_code(run, ins
 
     run()
     world.fate = lambda task: "TASK_FAILED" if "sleep 61" in str(task["assignedTask"]["task"]) else "TASK_RUNNING"
+    (tmp_path / "content.aurora").write_text(JOB)
     assert run_unread("update", "start", "--wait", KEY, tmp_path / "content.aurora", "--bind=seconds=61") == 4
     assert world.states() == {0: "RUNNING", 1: "RUNNING"}
     assert run_unread("job", "killall", KEY) == 0
