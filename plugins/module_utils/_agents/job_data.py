@@ -5,11 +5,12 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._agents.capacity import open_to_tasks
 
-Fields = dict[str, Any]
+if TYPE_CHECKING:  # Python 3.8 cannot evaluate it
+    Fields = dict[str, Any]
 
 
 def meets_constraints(agent: Fields, config: Fields) -> bool:
