@@ -49,7 +49,8 @@ def jobs(cluster):
 @pytest.fixture(scope="module")
 def leader(cluster):
     flags = f"--images --image-registry={cluster.base}/shelf"
-    url = cluster.start_scheduler("first", "127.0.0.11", thermos_executor_flags=flags)
+    # On a busy computer, Hello World runs for over five minutes before a test expects its end to count as flapping.
+    url = cluster.start_scheduler("first", "127.0.0.11", thermos_executor_flags=flags, flapping_task_threshold="60mins")
     until("the first scheduler leads", lambda: get(f"{url}/leaderhealth")[0] == 200)
     return url
 
