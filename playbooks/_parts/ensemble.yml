@@ -4,14 +4,21 @@
 # members that do not serve; the followers; and the leader. In a resize, new members come last, because the others must learn of them first.
 # `_run_step` is another entry point of the role than main. Each play finds its machines by the plan, a fact; a syntax check knows no hostvars.
 - name: "Start {{ _run_title | default('an ensemble') }}"
-  hosts: "{{ hostvars | default({}) | aurora.cluster.plan_hosts(_run_component | default(''), ['start', 'still', 'roll']) }}"
+  hosts: "{{ hostvars | default({}) | aurora.cluster._acl_hosts(groups) if __only_acls else __members }}"
   gather_facts: false
   strategy: ansible.builtin.linear
   any_errors_fatal: true
   become: true
   vars:
+    __members: "{{ hostvars | default({}) | aurora.cluster.plan_hosts(_run_component | default(''), ['start', 'still', 'roll']) }}"
+    # A member's turn sets the ACLs. A play of their own would cost each run of site.yml its time.
+    __only_acls: "{{ _run_acls | default(false) and __members is string }}"
     __rolls: "{{ __aurora_cluster_plan.rows | aurora.cluster._rows(component=_run_component, host=inventory_hostname, turn='roll') | length > 0 }}"
   tasks:
+    - name: Set the ACLs that an earlier run has left out
+      ansible.builtin.import_tasks: tasks/znodes.yml
+      when: __only_acls
+
     # Before the new certificate is written: the next run could not tell that a running daemon still has the expired one.
     - name: Stop the member, because the ensemble's certificates have expired
       ansible.builtin.systemd_service:
@@ -21,7 +28,7 @@
 
     - name: Start the member
       ansible.builtin.include_tasks: tasks/member.yml
-      when: not __rolls
+      when: not __rolls and not __only_acls
 
     # The next play needs the leader of this moment.
     - name: Gather facts about the member again

@@ -62,8 +62,14 @@
       loop_control: {loop_var: __component}
 
 - name: Compare the ACLs in ZooKeeper
-  ansible.builtin.import_playbook: znodes.yml
+  hosts: "{{ hostvars | default({}) | aurora.cluster._acl_hosts(groups) }}"
+  gather_facts: false
+  strategy: ansible.builtin.linear
+  become: true
   vars: {_run_only_looks: true}
+  tasks:
+    - name: Compare the ACLs
+      ansible.builtin.import_tasks: tasks/znodes.yml
 
 - name: Examine the machines of an unhealthy cluster
   hosts: "{{ hostvars | default({}) | aurora.cluster._hosts_to_examine(groups) }}"
