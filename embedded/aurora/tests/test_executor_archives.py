@@ -154,7 +154,7 @@ def test_wrong_checksum_fails_the_task_by_name(serve, read_job, run_job, open_pa
     [
         ('"https://files.invalid/a"', "sha256 must be the 64 digits"),
         ('"https://files.invalid/a", name="run"', "give each process its own name="),
-        (f'"file:///a", sha256="{SUM}"', "must begin with http"),
+        pytest.param(f'"file:///a", sha256="{SUM}"', "must begin with http", id="file"),
         (f'"https://ann:hush@files.invalid/a", sha256="{SUM}"', "move its login to a secret"),
         (f'"https://files.invalid/a", sha256="{SUM}", login="ann:hush"', "the name of a secret"),
         (f'"https://files.invalid/a", sha256="{SUM}", login="../other/key"', "the name of a secret"),
