@@ -89,7 +89,7 @@ def _read_table_ends(path: Path) -> Iterator[Entry]:
             raise ValueError("the footer is missing")
         index_at = read_varint(footer, read_varint(footer, 0)[1])[1]
         handles = [handle for _key, handle in _read_block(stream, footer[index_at:])]
-        for handle in {handles[0], handles[-1]}:
+        for handle in dict.fromkeys((handles[0], handles[-1])):
             for key, value in _read_block(stream, handle):
                 yield Entry(key[:-8], int.from_bytes(key[-7:], "little"), value)
 

@@ -50,6 +50,8 @@ class StrictHeader(tarfile.TarInfo):
     """tarfile takes a damaged header for the end of the archive."""
 
     @classmethod
+    # The parameter's own name would hide the module.
+    # pylint: disable-next=arguments-renamed
     def fromtarfile(cls, archive: tarfile.TarFile) -> Any:
         try:
             return super().fromtarfile(archive)
