@@ -9,12 +9,14 @@ import os
 
 from ansible import context
 from ansible.parsing.dataloader import DataLoader
-from ansible.parsing.vault import VaultSecretsContext
 from ansible.playbook import Playbook
 from ansible.playbook.block import Block
 from ansible.vars.manager import VariableManager
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import did_you_mean
-from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import find_playbook_path
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import (
+    find_playbook_path,
+    list_vault_passwords,
+)
 
 # These need no task that carries them.
 SPECIAL_TAGS = {"all", "always", "never", "tagged", "untagged"}
@@ -33,8 +35,7 @@ def tags_of(blocks):
 def tags_of_playbook(path):
     """Return the tags of a playbook's plays and tasks, those of imported ones too, as --list-tags does."""
     loader = DataLoader()
-    if vault := VaultSecretsContext.current(optional=True):  # roles of the user's own may have encrypted files
-        loader.set_vault_secrets(vault.secrets)
+    loader.set_vault_secrets(list(list_vault_passwords()))  # roles of the user's own may have encrypted files
     loader.set_basedir(os.path.dirname(path))
     found = set()
     for play in Playbook.load(path, variable_manager=VariableManager(loader=loader), loader=loader).get_plays():

@@ -27,6 +27,19 @@ try:
 except ImportError:
     Omit = TemplateContext = None
 
+try:
+    from ansible.parsing.vault import VaultSecretsContext
+except ImportError:
+    VaultSecretsContext = None
+
+
+def list_vault_passwords() -> tuple[tuple[str, Any], ...]:
+    """Return vault id and secret of each password that this run was given."""
+    if VaultSecretsContext is None:
+        raise _make_error("find the vault's passwords")
+    context = VaultSecretsContext.current(optional=True)
+    return tuple(context.secrets or ()) if context else ()
+
 
 def find_task_variables() -> Mapping[str, Any]:
     """Return the variables of the task whose template is being evaluated, without templating; or none if that is unknown."""

@@ -11,7 +11,8 @@ from typing import Any
 
 from ansible import constants
 from ansible.errors import AnsibleError
-from ansible.parsing.vault import VaultLib, VaultSecretsContext
+from ansible.parsing.vault import VaultLib
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import list_vault_passwords
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security.certificates import text_of
 
 SETTING = "aurora_cluster_secrets_encrypted"
@@ -35,12 +36,6 @@ def may_be_shared(data: bytes) -> bool:
     return bool(ENCRYPTED.fullmatch(_trim(data)) or CERTIFICATES.fullmatch(_trim(data)))
 
 
-def _list_passwords() -> tuple[tuple[str, Any], ...]:
-    """Return vault id and secret of each password that this run was given."""
-    context = VaultSecretsContext.current(optional=True)
-    return tuple(context.secrets or ()) if context else ()
-
-
 @functools.cache  # deriving the key is slow on purpose, and a task reads a file many times
 def _open_vault(name: str, data: bytes, passwords: tuple[tuple[str, Any], ...]) -> tuple[bytes, str, Any]:
     if not passwords:
@@ -53,12 +48,12 @@ def _open_vault(name: str, data: bytes, passwords: tuple[tuple[str, Any], ...]) 
 
 def decrypt(name: str, data: bytes) -> bytes:
     """Return a file's plain content, whether the file is encrypted or not."""
-    return _open_vault(name, data, _list_passwords())[0] if is_encrypted(data) else data
+    return _open_vault(name, data, list_vault_passwords())[0] if is_encrypted(data) else data
 
 
 def choose_password(sample: tuple[str, bytes] | None) -> tuple[str, Any]:
     """Return vault id and secret for new files. sample: name and content of an encrypted file, whose password they get."""
-    passwords = _list_passwords()
+    passwords = list_vault_passwords()
     if sample:
         return _open_vault(*sample, passwords)[1:]
     if not passwords:
