@@ -55,13 +55,25 @@ FAILING = """
   gather_facts: false
   tasks: [{name: Not this, ansible.builtin.command: "true"}]
 """
+# A plugin beside the playbook. It sets when lines of progress appear, which would otherwise depend on the computer's load.
+PATIENCE = """
+from ansible.plugins.callback import CallbackBase
+from ansible_collections.aurora.cluster.plugins.plugin_utils._brief import report
+
+report.SILENCE = report.FAILED = {seconds}
+
+class CallbackModule(CallbackBase):
+    CALLBACK_VERSION, CALLBACK_TYPE, CALLBACK_NAME = 2.0, "aggregate", "patience"
+"""
 
 
 @pytest.fixture
 def play(tmp_path):
     """Return what runs plays with the callback, in a pipe or in a terminal of so many columns."""
 
-    def run(plays: str, *arguments: str, columns: int = 0, **environment: str) -> tuple[int, str]:
+    def run(plays: str, *arguments: str, columns: int = 0, patience: int = 3600, **environment: str) -> tuple[int, str]:
+        (tmp_path / "callback_plugins").mkdir(exist_ok=True)
+        (tmp_path / "callback_plugins/patience.py").write_text(PATIENCE.format(seconds=patience))
         (tmp_path / "play.yml").write_text(plays.replace("LONG", "a-setting-of-a-daemon " * 6))
         known = {name: value for name, value in os.environ.items() if name not in ("CI", "ANSIBLE_STDOUT_CALLBACK")}
         command = [
@@ -122,6 +134,13 @@ def test_a_pipe_gets_what_changed_and_what_was_said(play, tmp_path):
     kept = log.read_text()
     assert "TASK [A quiet task]" in kept
     assert re.search(r"one +: ok=\d+ +changed=1 ", kept)
+
+
+def test_a_pipe_gets_a_line_after_a_silence(play):
+    _status, said = play(
+        "- {name: Deploy, hosts: one, gather_facts: false, tasks: [{name: Wait, command: sleep 3}]}", patience=0
+    )
+    assert re.search(r"^\[\d+:\d\d\] Deploy: Wait.* …$", said, re.MULTILINE), said
 
 
 def test_an_error_comes_last_and_once_with_its_cause(play):
