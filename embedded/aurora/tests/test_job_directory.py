@@ -3,7 +3,6 @@
 
 import json
 import os
-import subprocess
 import sys
 import threading
 from types import SimpleNamespace
@@ -12,6 +11,7 @@ import pytest
 from ansible.parsing.vault import VaultLib, VaultSecret
 from aurora.scheduler import flags, security
 from conftest import REPO, words
+from run_ansible import run_ansible
 from test_commands import World
 from test_scheduler import Memory
 
@@ -68,22 +68,8 @@ def play(installed, world, tmp_path):
 
     def run(*arguments, playbook=REPO / "playbooks/jobs.yml", **variables):
         given = {"jobs_from": "jobs", "jobs_bind": "version=1", "jobs_user": "root", **variables}
-        done = subprocess.run(
-            [
-                "ansible-playbook",
-                "-i",
-                "inventory.json",
-                playbook,
-                "-e",
-                json.dumps(given),
-                *arguments,
-            ],
-            cwd=tmp_path,
-            env=environment,
-            capture_output=True,
-            text=True,
-            check=False,
-        )
+        command = ["ansible-playbook", "-i", "inventory.json", playbook, "-e", json.dumps(given), *arguments]
+        done = run_ansible(command, cwd=tmp_path, env=environment)
         return done.returncode, done.stdout + done.stderr
 
     def write(name="web", file=None, seconds=60, cluster="example"):
