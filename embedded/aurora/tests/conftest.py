@@ -137,6 +137,13 @@ def named(mark, file="cmdline"):
     return found
 
 
+def kill_processes(pids):
+    """A listed process may have ended since: by itself, or with one that was killed before it."""
+    for pid in pids:
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(pid, signal.SIGKILL)
+
+
 class NoRedirect(urllib.request.HTTPRedirectHandler):
     def redirect_request(self, *_args):
         return None
@@ -319,9 +326,7 @@ class Cluster:
     def kill_tasks(self):
         """Executors and tasks outlive a killed agent on purpose; ours are those with a sandbox in this very directory.
         One more may begin while others are killed."""
-        for pid in (found := named(f"MESOS_SANDBOX={self.base}/agent", "environ")):
-            with contextlib.suppress(ProcessLookupError):
-                os.kill(pid, signal.SIGKILL)
+        kill_processes(found := named(f"MESOS_SANDBOX={self.base}/agent", "environ"))
         return found
 
 

@@ -13,7 +13,7 @@ import time
 from pathlib import Path
 
 import pytest
-from conftest import REPO, free_port, get, until
+from conftest import REPO, free_port, get, kill_processes, until
 from small_image import save
 
 HELLO = "example/www-data/prod/hello"
@@ -273,9 +273,7 @@ def processes_of(task):
 
 def test_killed_process_runs_again_in_its_task(cluster, leader):
     task = task_id(cluster)
-    for pid, uid in processes_of(task).items():
-        if uid != 0:  # the task's own processes, not its executor
-            os.kill(pid, signal.SIGKILL)
+    kill_processes(pid for pid, uid in processes_of(task).items() if uid != 0)  # not its executor
     until("it runs again", lambda: cluster.sandbox(task, "sandbox/.logs/hello/1/stdout"))
     assert running(cluster) == [task]
 
@@ -294,8 +292,7 @@ def test_dead_executor_costs_only_a_new_task(cluster, leader):
     before = task_id(cluster)
     executors = [pid for pid, uid in processes_of(before).items() if uid == 0]
     assert executors
-    for pid in executors:
-        os.kill(pid, signal.SIGKILL)
+    kill_processes(executors)
     after = until("another task runs", lambda: [i for i in running(cluster) if i != before])
     until("nothing of the old one is left", lambda: not processes_of(before))
     events = cluster.tasks(HELLO)[0]["taskEvents"]

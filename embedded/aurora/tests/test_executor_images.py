@@ -17,7 +17,7 @@ from pathlib import Path
 
 import pytest
 from aurora.executor import images, job, settings, store
-from conftest import named, until
+from conftest import kill_processes, named, until
 from small_image import save
 from test_executor import agent, checks, execute, shell, thrift  # noqa: F401 - fixtures are among them
 
@@ -144,8 +144,7 @@ def test_killed_executor_leaves_nothing_mounted(agent, execute, shelf, open_path
     until("the process runs", (program.sandbox / "ready").exists)
     program.send_signal(signal.SIGKILL)
     program.wait()
-    for pid in named(str(open_path), "environ") + named(INSIDE, "environ"):
-        os.kill(pid, signal.SIGKILL)
+    kill_processes(named(str(open_path), "environ") + named(INSIDE, "environ"))
     until("no process is left", lambda: not named(INSIDE, "environ"))
 
 
