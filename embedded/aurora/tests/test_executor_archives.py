@@ -65,7 +65,7 @@ class Files(BaseHTTPRequestHandler):
         self.send_response({int: answer, str: 302, bytes: 200}[type(answer)])
         if isinstance(answer, str):
             self.send_header("Location", answer)
-        if isinstance(answer, bytes):
+        if isinstance(answer, bytes) and "no-length" not in self.path:
             self.send_header("Content-Length", str(len(APP)))
         self.end_headers()
         self.wfile.write(answer if isinstance(answer, bytes) else b"")
@@ -112,7 +112,7 @@ def run_job(installed, open_path):
             subprocess.run(command, env={**os.environ, **mock.environment(place)}, check=True, timeout=200)
         finally:
             mock.close()
-        return SimpleNamespace(message=mock.updates[-1]["message"], sandbox=place / "sandbox")
+        return SimpleNamespace(message=mock.updates[-1]["message"], states=mock.states(), sandbox=place / "sandbox")
 
     return run
 
@@ -123,6 +123,7 @@ def test_agent_downloads_once_for_each_role(serve, read_job, run_job, declared, 
     for done in (run_job(job), run_job({**job, "container": image()}, flags=shelf)):
         assert (done.message, files.logins) == ("Task finished.", ["Bearer grain"] * 2)
         assert (done.sandbox / ".logs/run/0/stdout").read_text() == "it runs\n"
+        assert done.states == ["TASK_STARTING", "TASK_RUNNING", "TASK_FINISHED"]
         assert {path.owner() for path in done.sandbox.rglob("*")} == {"www-data"}
     assert "the role has no secret key" in run_job(job, "daemon").message
     [copy] = open_path.glob("archives/*/*")
@@ -147,6 +148,7 @@ def test_wrong_checksum_fails_the_task_by_name(serve, read_job, run_job, open_pa
         f"but the job expects {'0' * 64}."
     )
     assert (os.listdir(done.sandbox), [*open_path.glob("archives/*/*")]) == ([".logs"], [])
+    assert "TASK_RUNNING" not in done.states, "an update would go on to the next instance"
 
 
 @pytest.mark.parametrize(
@@ -171,13 +173,13 @@ def test_login_follows_a_redirect_only_on_its_server(serve, other):
     first, file = serve("/moved"), io.BytesIO()
     second = serve("/again", APP, **({"host": "127.0.0.2", "port": first.server_port} if other == "host" else {}))
     first.answers.append(second.url)
-    download.download_file(first.url, "Bearer x", file, 1000)
+    download.download_file(first.url, "Bearer x", file, 1000, SUM)
     assert (first.logins, second.logins, file.getvalue()) == (["Bearer x"] * 2, [None] * 2, APP)
 
 
 def test_only_temporary_failures_are_repeated(serve, monkeypatch):
     monkeypatch.setattr(download, "PAUSES", (0, 0))
-    download.download_file(serve(APP[:20], 429, APP).url, "", file := io.BytesIO(), 1000)
+    download.download_file(serve(APP[:20], 429, APP).url, "", file := io.BytesIO(), 1000, SUM)
     assert file.getvalue() == APP
     for answers, said in [
         ([500] * 3, "failed 3 times.*HTTP 500"),
@@ -186,7 +188,15 @@ def test_only_temporary_failures_are_repeated(serve, monkeypatch):
         ([], "disk of 9"),
     ]:
         with pytest.raises(ArchiveError, match=said):
-            download.download_file(serve(*answers, APP).url, "", file, 9)
+            download.download_file(serve(*answers, APP).url, "", file, 9, SUM)
+
+
+def test_cut_download_without_a_length_is_repeated(serve, monkeypatch):
+    monkeypatch.setattr(download, "PAUSES", (0, 0))
+    download.download_file(f"{serve(APP[:20], b'', APP).url}?no-length", "", file := io.BytesIO(), 1000, SUM)
+    assert file.getvalue() == APP
+    with pytest.raises(ArchiveError, match=f"failed 3 times: wrong checksum: its sha256 is {SUM}, .* 0{{64}}$"):
+        download.download_file(f"{serve(APP, APP, APP).url}?no-length", "", file, 1000, "0" * 64)
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])

@@ -39,7 +39,7 @@ class Readiness:
         elif self.routes:
             threading.Thread(target=self.become_ready, args=[UNCHECKED], daemon=True).start()
         else:
-            runner.report("TASK_RUNNING", self.add_warnings(UNCHECKED))
+            runner.report_when_unpacked(self.add_warnings(UNCHECKED))
 
     def announce_task(self) -> None:
         from .announcer import Announcement  # and kazoo, which other tasks need not carry in memory

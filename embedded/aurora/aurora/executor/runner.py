@@ -25,6 +25,13 @@ PROFILE = 'export BASH_ENV="$HOME/.thermos_profile"; { echo 0 >/proc/self/oom_sc
 SHELL = ["/bin/sh", "-c", PROFILE + 'exec "$0" -c "$1"', "/bin/bash"]
 
 
+def names_archive(cmdline: str) -> bool:
+    try:
+        return bool(read_command(cmdline))
+    except ValueError:  # the start of the process reports it
+        return True
+
+
 class Runner:
     """One thread uses the runner. Other threads only add to `events`, and read `over`."""
 
@@ -40,16 +47,28 @@ class Runner:
         self.running: dict[str, int] = {}  # their pids
         self.groups: dict[str, int] = {}  # of the last run of each process; 0 if it did not start
         self.reasons: dict[str, str] = {}  # why the last run failed; only Unpack gives a reason
-        self.unpacking: set[str] = set()  # the processes of Unpack with a URL
+        processes = [process for process in given.job.task.processes if not process.final]
+        self.unpacking = {process.name for process in processes if names_archive(process.cmdline)}
+        self.held_message = ""  # of RUNNING, which waits for these processes
         self.over = threading.Event()  # set when the task begins to stop
 
     def fail_task(self, message: str) -> None:
         self.events.put(Stop(FAILED, message))
 
+    def report_when_unpacked(self, message: str) -> None:
+        """Report RUNNING once the task has its archives. An update's watch may be shorter than a download that fails."""
+        if self.unpacking:
+            self.held_message = message
+        else:
+            self.report("TASK_RUNNING", message)
+
     def follow_plan(self, plan: Plan, deadline: float = math.inf) -> str | Stop:
         """Run processes until the plan has an outcome or the time is up. Without a deadline, a Stop ends the plan too."""
         while not (outcome := plan.outcome()):
             self.start_due(plan)
+            if self.held_message and self.unpacking <= plan.done | plan.failed:
+                self.report("TASK_RUNNING", self.held_message)
+                self.held_message = ""
             now = time.monotonic()
             event = self.take_event(min(plan.pause(now), deadline - now))
             if isinstance(event, Ended) and event.process in plan.running:
@@ -88,7 +107,6 @@ class Runner:
         sandbox = self.sandbox
         with self.output.open_streams(process.name, run, process.logger or self.settings.logger) as streams:
             if read_command(process.cmdline):
-                self.unpacking.add(process.name)
                 order = launch.compose_order(process.cmdline, self.given, sandbox, self.settings.archive_limit)
                 return launch.start_unpacking(self.children, order, streams, note_end)
             options = {"cwd": sandbox.path, "env": sandbox.environment(), **sandbox.identity(), **streams}

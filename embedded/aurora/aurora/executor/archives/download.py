@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import base64
+import hashlib
 import http.client
 import re
 import ssl
@@ -67,12 +68,12 @@ class Redirects(urllib.request.HTTPRedirectHandler):
         return following
 
 
-def try_download(url: str, login: str, file: IO[bytes], limit: float) -> None:
+def try_download(url: str, login: str, file: IO[bytes], limit: float, checksum: str) -> None:
     headers = {FOR_TASK: "1", "User-Agent": "aurora-executor", "Accept": "application/octet-stream, */*"}
     request = urllib.request.Request(quote(url.strip(), safe=string.punctuation), headers=headers)
     if login:
         request.add_unredirected_header("Authorization", login)
-    deadline = time.monotonic() + LONGEST
+    deadline, digest = time.monotonic() + LONGEST, hashlib.sha256()
     file.seek(0)
     file.truncate()
     with urllib.request.build_opener(Redirects).open(request, timeout=SILENCE) as answer:
@@ -82,14 +83,20 @@ def try_download(url: str, login: str, file: IO[bytes], limit: float) -> None:
             if file.tell() + len(data) + (answer.length or 0) > limit:
                 raise ArchiveError(f"the archive is larger than the task's disk of {limit} bytes")
             file.write(data)
+            digest.update(data)
         if answer.length:
             raise ConnectionError(f"the connection ended {answer.length} bytes early")
+        if digest.hexdigest() != checksum:
+            reason = f"wrong checksum: its sha256 is {digest.hexdigest()}, but the job expects {checksum}"
+            may_be_cut = answer.length is None and not answer.chunked  # only the connection's end marks the body's
+            raise ConnectionError(reason) if may_be_cut else ArchiveError(reason)
+    file.flush()  # before the next task gets the lock
 
 
-def download_file(url: str, login: str, file: IO[bytes], limit: float) -> None:
+def download_file(url: str, login: str, file: IO[bytes], limit: float, checksum: str) -> None:
     for pause in (*PAUSES, None):
         try:
-            return try_download(url, login, file, limit)
+            return try_download(url, login, file, limit, checksum)
         except urllib.error.HTTPError as error:
             reason = f"{urlsplit(error.url).hostname} returned HTTP {error.code}"
             if error.code in (401, 403):

@@ -64,10 +64,10 @@ def fill_file(file: BufferedRandom, archive: Archive, order: Order) -> None:
         return
     try:
         login = read_login(order.secrets, archive.login) if archive.login else ""
-        download_file(archive.url, login, file, order.disk or math.inf)
-        if (found := hash_file(file)) != archive.checksum:
-            raise ArchiveError(f"wrong checksum: its sha256 is {found}, but the job expects {archive.checksum}")
+        download_file(archive.url, login, file, order.disk or math.inf, archive.checksum)
     except (ArchiveError, OSError):
+        with contextlib.suppress(OSError):  # or buffered bytes would fill the file again
+            file.flush()
         os.ftruncate(file.fileno(), 0)
         raise
 
