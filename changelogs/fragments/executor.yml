@@ -13,7 +13,7 @@ bugfixes:
   - executor - a health check with a wrong status no longer waits for a slow body, and a shell check that times out leaves no processes.
 minor_changes:
   - executor - a task's status names the processes that had to be killed, and the files that exceeded its ``disk``.
-  - executor - with ``Logger(mode="plain")``, a process writes to plain files.
+  - executor - with ``Logger(mode="plain")``, a job or a single process writes to plain files.
   - cluster_balancer - the key ``standby`` of a route lets instances keep their port closed.
   - executor - ``Unpack(URL, sha256=..., login=...)`` in a job file downloads and unpacks an archive, and each agent keeps a copy.
   - aurora task logs - reads instances side by side, with one connection for each.

@@ -34,16 +34,15 @@ def list_jobs(config):
     return [key.rpartition("/")[2] for key in config.names(str(JOBS), [])]
 
 
-def read_job(config, name):
-    return json.loads(described(config, JOBS, f"example/www-data/prod/{name}")["taskConfig"]["executorConfig"]["data"])
+def read_job(config, name, file=JOBS):
+    return json.loads(described(config, file, f"example/www-data/prod/{name}")["taskConfig"]["executorConfig"]["data"])
 
 
 def run_job(job, source, ensemble, remedy):
     """Return the task's last state, and the size and the end of its last process's output."""
     name, last = job["name"], job["task"]["processes"][-1]
-    last.update(remedy.get("process", {}))
     job["health_check_config"]["health_checker"]["http"].update(remedy.get("check", {}))
-    ports = CASES.get(name, {}).get("routes", [])
+    ports = remedy.get("routes", CASES.get(name, {}).get("routes", []))
     routes = {port: {"port": port, "protocol": "http", **remedy.get("route", {})} for port in ports}
     assigned = {**assign(job, ports={"http": free_port()}, name=name), "slaveHost": HOST}
     with tempfile.TemporaryDirectory() as run, contextlib.closing(AgentServer(launch(thrift(assigned)))) as agent:

@@ -44,3 +44,19 @@ def test_structures_that_nobody_has_given_have_another_order(job_file):
     """As there."""
     http = data(job_file(job()))["lifecycle"]["http"]
     assert [*http][2:] == ["port", "shutdown_wait_secs", "shutdown_endpoint"]
+
+
+def test_logger_of_a_job_is_for_each_process_without_its_own(config, tmp_path):
+    def read_text(of_job, of_process):
+        (tmp_path / "a.aurora").write_text(f"""
+processes = [Process(name=name, cmdline='x', {of_process}) for name in 'ab']
+processes.append(Process(name='c', cmdline='x', logger=Logger(destination='none')))
+task = Task(processes=processes, resources=Resources(cpu=1, ram=MB, disk=MB))
+jobs = [Job(cluster='example', role='r', environment='prod', task=task, {of_job})]
+""")
+        return test_job_files.described(config, tmp_path / "a.aurora", "example/r/prod/a")["taskConfig"][
+            "executorConfig"
+        ]
+
+    plain = "logger=Logger(mode='plain')"
+    assert read_text(plain, "") == read_text("", plain) != read_text("", "")

@@ -4,7 +4,7 @@
 import pytest
 import yaml
 from conftest import REPO, SOURCE
-from released_tasks import CASES, PLACE, list_jobs, read_job, run_job
+from released_tasks import CASES, JOBS, PLACE, list_jobs, read_job, run_job
 
 RECORDS = {file.stem: yaml.safe_load(file.read_text()) for file in sorted(PLACE.glob("[0-9]*.yml"))}
 SUCCESSES = {
@@ -18,15 +18,19 @@ SUCCESSES = {
 def list_runs():
     for name in SUCCESSES:
         case = CASES.get(name, {})
-        if "remedy" in case or "exception" not in case:
-            yield pytest.param(
-                name, case.get("remedy", {}), id=name, marks=[pytest.mark.slow] if case.get("slow") else []
-            )
+        yield pytest.param(name, case.get("remedy", {}), id=name, marks=[pytest.mark.slow] if case.get("slow") else [])
 
 
 @pytest.mark.parametrize(("name", "remedy"), [*list_runs()])
-def test_job_does_what_it_did(config, zookeeper, name, remedy):
-    assert run_job(read_job(config, name), SOURCE, zookeeper.zk, remedy) == SUCCESSES[name]
+def test_job_does_what_it_did(config, zookeeper, name, remedy, tmp_path):
+    file = tmp_path / JOBS.name
+    file.write_text(JOBS.read_text().replace(*remedy.get("edit", ["", ""])))
+    assert run_job(read_job(config, name, file), SOURCE, zookeeper.zk, remedy) == SUCCESSES[name]
+
+
+@pytest.mark.parametrize("name", ["huge_burst", "log_near_disk"])
+def test_job_that_loses_output_still_finishes_unchanged(config, zookeeper, name):
+    assert run_job(read_job(config, name), SOURCE, zookeeper.zk, {})["state"] == "TASK_FINISHED"
 
 
 def test_each_job_is_recorded_and_has_once_succeeded(config):

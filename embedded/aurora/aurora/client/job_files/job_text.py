@@ -13,6 +13,7 @@ from .stand_ins import hashed
 from .structures import STRUCTURES, structure_of
 
 NOT_THE_TASKS = ("instances", "update_config", "after")  # changing these changes no task
+NOT_APACHES = {"Job": ("after", "logger")}  # they are never in the text, and would change the order of the others
 
 
 def place(table: list[str | None], name: str) -> None:
@@ -39,7 +40,7 @@ def order(names: tuple[str, ...]) -> tuple[str, ...]:
 @functools.cache
 def fields(structure: str, given: bool) -> tuple[str, ...]:
     """Return all fields of a structure in their order. One that nobody has given was made from names in the alphabet's."""
-    known = [name for name in STRUCTURES[structure] if name != "after"]  # which would change the order of the others
+    known = [name for name in STRUCTURES[structure] if name not in NOT_APACHES.get(structure, ())]
     made = [name for name in order(("__module__", *known)) if name != "__module__"] if given else sorted(known)
     return order(order(tuple(made)))
 
@@ -61,4 +62,7 @@ def arranged(kind: str, value: Any) -> Any:
 
 
 def text_of(job: dict[str, Any]) -> str:
+    if "logger" in job:  # executors know only the loggers of processes
+        processes = [{"logger": job["logger"], **process} for process in job["task"]["processes"]]
+        job = {**job, "task": {**job["task"], "processes": processes}}
     return json.dumps(arranged("Job", {name: value for name, value in job.items() if name not in NOT_THE_TASKS}))
