@@ -261,7 +261,9 @@ class Job:
             code, out, err = self.module.run_command([self.timeout, f"{left:.1f}", self.client, *arguments])
             self.changed |= arguments[:2] in CHANGING and code in (0, LATE)
         self.complaint = err.strip()
-        for warning in re.findall(r"(?m)^WARNING: (.*(?:watch.secs=|leaves out|has not run).*)", err):
+        for warning in re.findall(
+            r"(?m)^WARNING: (.*(?:watch.secs=|leaves out|has not run|max_total_failures).*)", err
+        ):
             self.module.warn(f"{self.key}: {warning}")
         command = " ".join(["aurora", *arguments])
         if code == LATE:

@@ -6,13 +6,14 @@ import os
 import subprocess
 import sys
 import threading
+from concurrent.futures import ThreadPoolExecutor
 from types import SimpleNamespace
 
 import pytest
 from aurora.scheduler import flags
-from conftest import REPO, words
+from conftest import REPO, until, words
 from test_commands import World
-from test_scheduler import Memory
+from test_scheduler import Memory, report
 
 RUN = """
 import json, sys
@@ -120,6 +121,26 @@ def test_update_that_fails_is_an_error_and_leaves_the_old_tasks(run, world):
     assert "ended with status ROLLED_BACK" in failed["msg"]
     assert "\nInstance 0 FAILED on h1: " in failed["msg"]
     assert run()["differs"] is False
+
+
+@pytest.mark.parametrize("end", ["FINISHED", "FAILED"])
+def test_migration_is_awaited_to_its_end(run, world, end):
+    with ThreadPoolExecutor() as pool:
+        waiting = pool.submit(run, content=JOB.replace("Service(", "Job("), wait_until="finished")
+        until("it runs", lambda: world.states() == {0: "RUNNING", 1: "RUNNING"}, 300)
+        with pytest.raises(TimeoutError):
+            waiting.result(3)
+        with world.scheduler.changing():
+            report(world.scheduler, f"TASK_{end}", "RUNNING")
+        done = waiting.result()
+    assert (done.get("failed", False), "is FAILED" in done.get("msg", "")) == (end == "FAILED",) * 2, done
+
+
+def test_update_without_an_agent_is_rolled_back_after_the_deadline(run, world):
+    run()
+    failed = run(state="updated", content=JOB.replace("cpu=0.1", "cpu=100"), pending_timeout=3)
+    assert (failed["failed"], "stayed PENDING for 3 s" in failed["msg"]) == (True, True), failed
+    assert (run()["differs"], world.states()) == (False, {0: "RUNNING", 1: "RUNNING"})
 
 
 def test_restart_that_fails_is_an_error_and_leaves_the_other_instance(run, world):

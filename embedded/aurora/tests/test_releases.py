@@ -58,6 +58,26 @@ def test_an_earlier_success_does_not_stand_for_a_killed_migration(shop, run):  #
     )
 
 
+def test_a_success_with_the_same_settings_does_not_stand_for_a_killed_run(shop, run):  # noqa: F811
+    shop.read()
+    create = ("job", "create", "--wait-until=RUNNING", f"example/{MIGRATE}", "a.aurora")
+    for is_killed in (False, True, False):
+        ok(run(*create))
+        if is_killed:
+            ok(run("job", "killall", f"example/{MIGRATE}"))
+        end_migration(shop.scheduler, "TASK_FINISHED")
+        assert shop.plan()[WEB][0] == ("refused" if is_killed else "update")
+
+
+def test_the_client_names_the_failures_that_an_update_has_tolerated(shop, run, world):  # noqa: F811
+    shop.texts = {"a.aurora": service("web", command="crash")}
+    shop.texts["a.aurora"] += "\njobs = [jobs[0](update_config=UpdateConfig(watch_secs=0, max_total_failures=1))]"
+    shop.read()
+    world.fate = lambda _task: "TASK_FAILED"
+    code, _out, err = run("update", "start", "--wait", f"example/{WEB}/0", "a.aurora")
+    assert (code, "WARNING: instances [0] have failed" in err, "aurora job revert" in err) == (0, True, True), err
+
+
 def test_a_migration_waits_for_the_update_of_its_database(shop):
     shop.texts = {**write_release(1), "db.aurora": service("db")}
     shop.apply()

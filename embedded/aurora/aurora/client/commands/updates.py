@@ -263,6 +263,18 @@ def follow(command: Command, key: dict[str, Any], wanted: str = "ROLLED_FORWARD"
         why = make_safe(f": {'; '.join(reasons)}") if reasons else ""
         causes = failures.explain(command, failed)
         raise Exit(code, "\n".join([f"Update {key['id']} is {shown}{why}", *causes]))
+    if shown == "ROLLED_FORWARD":
+        name_tolerated_failures(command, details(command, key))
+
+
+def name_tolerated_failures(command: Command, update: dict[str, Any]) -> None:
+    if not update["update"]["instructions"].get("settings", {}).get("maxFailedInstances"):
+        return
+    if failed := failures.pick_first(find_failures(command, update)):
+        tell(
+            f"WARNING: instances {spans(failed)} have failed, which max_total_failures allows. "
+            f"To undo the update, run `aurora job revert {command.name}`"
+        )
 
 
 def wait(command: Command) -> None:

@@ -34,6 +34,7 @@ class Seen(NamedTuple):
     updates: dict[str, Config]  # those under way: {"user", "config", "key"}
     ending: set[str]  # jobs of which all tasks are being killed
     troubles: dict[str, str]  # which active instances of a job are not healthy
+    interrupted: dict[str, set[int]]  # of jobs that others wait for: the instances whose last task was killed or lost
 
 
 class Row(NamedTuple):

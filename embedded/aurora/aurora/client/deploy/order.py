@@ -34,6 +34,7 @@ class Order:
         """Return whether an instance of an unchanged job neither runs nor has ended by itself."""
         wanted = self.wanted[key]
         ended = {i for i, config in self.seen.ended.get(key, {}).items() if frozen(config) == frozen(wanted.config)}
+        ended -= self.seen.interrupted.get(key, set())
         return bool({*range(wanted.description["instanceCount"])} - ended - {*self.seen.active.get(key, {})})
 
     def find_mistake(self, key: str, other: str, defined: set[str]) -> str:
@@ -47,7 +48,7 @@ class Order:
         if row.kind == "cron":
             return f"{other} is a cron job, which is never done"
         if (row.kind, row.state, row.failed) == ("job", SAME, False) and self.is_incomplete(other):
-            return f"not all instances of {other} have run. Run it again with `aurora job create`"
+            return f"not all instances of {other} have run to their end. Run it again with `aurora job create`"
         return f"{other} is refused" if row.state == REFUSED else ""
 
     def link(self, key: str, other: str) -> None:

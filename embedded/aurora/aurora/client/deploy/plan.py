@@ -86,7 +86,19 @@ class Cluster:
         for key in jobs:
             self.latest.update(map(id_of, (ended.get(key, {}) | tasks.get(key, {})).values()))
         troubles = self.find_troubles({key: mine for key, mine in tasks.items() if key in jobs})
-        return compare.Seen(configs(tasks), configs(ended), failed, crons, self.updates(jobs), ending, troubles)
+        updates, interrupted = self.updates(jobs), self.find_interrupted(jobs, ended)
+        return compare.Seen(configs(tasks), configs(ended), failed, crons, updates, ending, troubles, interrupted)
+
+    def find_interrupted(self, jobs: dict[str, Plain], ended: dict[str, dict[int, Plain]]) -> dict[str, set[int]]:
+        """An earlier success does not count for a migration that somebody has started again and stopped half way."""
+        awaited = {key for job in jobs.values() for key in describe.list_after(job["data"]) if key in ended}
+        if not awaited:
+            return {}
+        query = {"jobKeys": [key_of(key) for key in sorted(awaited)]}
+        last = by_job(self.api.call("getTasksWithoutConfigs", query=query).get("tasks", []))
+        return {
+            key: {i for i, task in mine.items() if task["status"] in ("KILLED", "LOST")} for key, mine in last.items()
+        }
 
     def find_troubles(self, tasks: dict[str, dict[int, Plain]]) -> dict[str, str]:
         now = time.time()
