@@ -8,7 +8,7 @@ aurora_cluster_job_roles:
     directories: ["mesos-slave1:/srv/shop"]
     secrets:
       redis_host: "{{ groups['cluster_balancer'] | first }}"
-      redis_password: "{{ lookup('ansible.builtin.password', inventory_dir ~ '/.secrets/shop-redis', chars=['ascii_letters']) }}"
+      redis_password: "{{ lookup('aurora.cluster.password', 'shop-redis') }}"
 
 cluster_balancer_routes:
   shop.example.org: shop/prod/web

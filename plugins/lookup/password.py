@@ -1,0 +1,76 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: password
+author: The aurora.cluster authors (!UNKNOWN)
+version_added: 1.2.0
+short_description: A generated password for a job, kept with the secrets of the cluster
+description:
+  - Reads a password from C(aurora_cluster_secrets_directory). A missing password is created once and then kept, in check mode too.
+  - Unlike P(ansible.builtin.password#lookup), it follows C(aurora_cluster_secrets_encrypted). So each clone of the inventory has the same password.
+options:
+  _terms:
+    description: The names of the files, of letters, digits, C(-) and C(_). The names of the cluster's own passwords are refused.
+    type: list
+    elements: str
+    required: true
+"""
+
+EXAMPLES = r"""
+aurora_cluster_job_roles:
+  shop:
+    uid: 2001
+    secrets:
+      database: "{{ lookup('aurora.cluster.password', 'shop-database') }}"
+"""
+
+RETURN = r"""
+_raw:
+  description: The password for each name.
+  type: list
+  elements: str
+"""
+
+import re
+from typing import Any
+
+from ansible.errors import AnsibleError, AnsibleUndefinedVariable
+from ansible.module_utils.parsing.convert_bool import boolean
+from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Lookup
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import is_first_time, warn
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security import vault
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import PASSWORDS, Secrets
+
+
+def read_password(store: Secrets, name: str) -> str:
+    if not re.fullmatch(r"[\w-]+", name, re.ASCII):
+        raise ValueError("its name may contain only letters, digits, - and _")
+    if name.lower() in PASSWORDS:
+        raise ValueError("the cluster has a password of that name. Choose another name")
+    store.review_vault()
+    password, path = store.password(name), store.path(name)
+    is_plain = not vault.is_encrypted(store.read_raw(name) or b"")
+    if is_plain and store.find_vault_password() and is_first_time(f"plain {path}"):
+        warn(
+            f"{path} is not encrypted, so git ignores it, and a clone would get another password. "
+            "Encrypt it with `ansible-vault encrypt`, and run aurora.cluster.plan."
+        )
+    return password
+
+
+class LookupModule(Lookup):
+    def run(self, terms: list[str], variables: Any = None, **kwargs: Any) -> list[str]:
+        directory, inventory, encrypted = (
+            self._templar.template(variables.get(name))
+            for name in ("aurora_cluster_secrets_directory", "inventory_dir", vault.SETTING)
+        )
+        if not (directory or inventory):
+            raise AnsibleUndefinedVariable("This host has neither inventory_dir nor aurora_cluster_secrets_directory")
+        try:
+            store = Secrets(directory or f"{inventory}/.secrets", encrypt=boolean(encrypted or False))
+            return [read_password(store, str(name)) for name in terms]
+        except (OSError, TypeError, ValueError) as error:
+            raise AnsibleError(f"Cannot load the password {', '.join(map(str, terms))}: {error}") from error
