@@ -328,3 +328,10 @@ def test_killed_task_leaves_then_serves_on_then_stops(zk, zookeeper, open_path, 
     assert executor.exitcode == 0
     assert float((sandbox / "stopped").read_text()) - began >= least
     assert until("it has left", lambda: left) == [False] or not least
+
+
+def test_ensemble_may_have_blanks_and_a_last_comma(monkeypatch):
+    from aurora.executor.settings import parse
+
+    monkeypatch.setattr("sys.argv", ["executor", "--announcer-ensemble=a:1, b:1,"])
+    assert parse().register.ensemble == "a:1,b:1"

@@ -13,11 +13,18 @@ if TYPE_CHECKING:  # Python 3.8 cannot evaluate it
     Fields = dict[str, Any]
 
 
+def read_attribute(agent: Fields, name: str) -> set[str]:
+    """Return the texts that match an attribute. No scheduler splits a text at commas, and 2 is also written as 2.0."""
+    value = {"host": agent["hostname"], **agent.get("attributes", {})}.get(name)
+    if isinstance(value, (int, float)):
+        return {f"{value:.15g}", str(float(value))}
+    return set() if value is None else {value}
+
+
 def meets_constraints(agent: Fields, config: Fields) -> bool:
     for constraint in config.get("constraints") or []:
         if wanted := constraint["constraint"].get("value"):
-            values = str(agent.get("attributes", {}).get(constraint["name"], "")).strip("{}").split(",")
-            matches = any(value.strip() in wanted["values"] for value in values)
+            matches = not read_attribute(agent, constraint["name"]).isdisjoint(wanted["values"])
             if matches == bool(wanted.get("negated")):
                 return False
     return True

@@ -219,7 +219,7 @@ def announcing(hostvars: Any, groups: Groups) -> dict[str, str]:
     """Return where executors announce: ensemble, path, and login (the file on the agents, or "" if reading needs none)."""
     schedulers = groups.get("aurora_scheduler") or []
     flags = read_executor_flags(setting(hostvars, groups, "aurora_scheduler_options")) or {}
-    ensemble = flags.get("announcer-ensemble") or (
+    ensemble = ",".join(split_list(flags.get("announcer-ensemble"))) or (
         hostvars[schedulers[0]].get("aurora_scheduler_zk_endpoints") if schedulers else ""
     )
     login = flags.get("announcer-zookeeper-auth-config", "")

@@ -143,7 +143,7 @@ def parse(words: list[str] | None = None) -> Settings:
         given.nosetuid_health_checks,
         given.execute_as_user,
         Register(
-            given.announcer_ensemble,
+            ",".join(given.announcer_ensemble.replace(",", " ").split()),  # kazoo refuses an empty item
             given.announcer_serverset_path,
             given.announcer_hostname,
             given.announcer_zookeeper_auth_config,

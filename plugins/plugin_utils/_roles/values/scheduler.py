@@ -10,12 +10,13 @@ from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.routes import read_executor_flags
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import setting
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import split_list
 
 ANNOUNCER_LOGIN = "/etc/aurora-cluster/aurora-executor-zookeeper.json"
 
 
 def _list_servers(ensemble: str) -> set[str]:
-    servers = [server.strip().lower() for server in ensemble.partition("/")[0].split(",")]
+    servers = split_list(ensemble.partition("/")[0].lower())
     return {server if ":" in server else f"{server}:2181" for server in servers}
 
 

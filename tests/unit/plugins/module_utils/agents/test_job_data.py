@@ -2,7 +2,11 @@
 """A drain names the jobs that wait for an agent, and the tasks that leave files there."""
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.module_utils._agents.job_data import describe_crons, describe_drain
+from ansible_collections.aurora.cluster.plugins.module_utils._agents.job_data import (
+    describe_crons,
+    describe_drain,
+    meets_constraints,
+)
 
 AGENTS = [
     {"hostname": host, "active": True, "attributes": {"host": host, "rack": rack}} for host, rack in ("ax", "bx", "cy")
@@ -44,3 +48,11 @@ def test_a_silent_agent_is_not_taken_for_empty():
 def test_an_idle_cron_job_is_named_if_it_is_pinned(constraints, warnings):
     config = make_task(constraints)["assignedTask"]["task"]
     assert len(describe_crons("a", ["a"], [{"key": config["job"], "taskConfig": config}], AGENTS)) == warnings
+
+
+@pytest.mark.parametrize(
+    ("rack", "wanted", "matches"), [(2.0, "2", True), (2, "2.0", True), (2.5, "2", False), ("x,y", "x", False)]
+)
+def test_attributes_are_read_as_schedulers_read_them(rack, wanted, matches):
+    config = make_task({"rack": wanted, "host": "a"})["assignedTask"]["task"]
+    assert meets_constraints({"hostname": "a", "attributes": {"rack": rack}}, config) == matches

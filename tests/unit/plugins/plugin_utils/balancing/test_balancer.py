@@ -207,6 +207,7 @@ def test_a_balancer_gets_its_own_certificate_first_and_the_default_file_first(fi
     [
         (None, ("zk:2181", "/aurora", "")),
         ("--announcer-ensemble z:1 --images --announcer-serverset-path='/s/'", ("z:1", "/s", "")),
+        ("--announcer-ensemble='y:1, z:1,'", ("y:1,z:1", "/aurora", "")),
         ("--announcer-ensemble=z:1 --announcer-zookeeper-auth-config=/etc/l", ("z:1", "/aurora", "/etc/l")),
         (
             f"--announcer-ensemble=z:1 --announcer-zookeeper-auth-config={balancing_routes.OWN_LOGIN}",

@@ -74,6 +74,7 @@ LOGIN = f"--announcer-zookeeper-auth-config={scheduler.ANNOUNCER_LOGIN}"
         ("--announcer-hostname $(hostname -f) --announcer-ensemble B,a:2181", f"{LOGIN} "),
         ("--announcer-zookeeper-auth-config=/mine", "--announcer-ensemble=a:2181,b:2181 "),
         ("--announcer-ensemble=a:2181,theirs:2181", ""),
+        ("--announcer-ensemble='a:2181, b:2181,'", f"{LOGIN} "),
         ("--announcer-ensemble=a:2182", ""),
         (f"{LOGIN} --announcer-ensemble=a:2181,b:2181", ""),
         ("", ""),
