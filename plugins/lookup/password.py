@@ -38,8 +38,8 @@ import re
 from typing import Any
 
 from ansible.errors import AnsibleError, AnsibleUndefinedVariable
-from ansible.module_utils.parsing.convert_bool import boolean
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Lookup
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import is_first_time, warn
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security import vault
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import PASSWORDS, Secrets
@@ -63,14 +63,13 @@ def read_password(store: Secrets, name: str) -> str:
 
 class LookupModule(Lookup):
     def run(self, terms: list[str], variables: Any = None, **kwargs: Any) -> list[str]:
-        directory, inventory, encrypted = (
-            self._templar.template(variables.get(name))
-            for name in ("aurora_cluster_secrets_directory", "inventory_dir", vault.SETTING)
-        )
+        names = ("aurora_cluster_secrets_directory", "inventory_dir", vault.SETTING)
+        known = {name: self._templar.template(variables[name]) for name in names if name in variables}
+        directory, inventory = known.get("aurora_cluster_secrets_directory"), known.get("inventory_dir")
         if not (directory or inventory):
             raise AnsibleUndefinedVariable("This host has neither inventory_dir nor aurora_cluster_secrets_directory")
         try:
-            store = Secrets(directory or f"{inventory}/.secrets", encrypt=boolean(encrypted or False))
+            store = Secrets(directory or f"{inventory}/.secrets", encrypt=bool(read(known, vault.SETTING)))
             return [read_password(store, str(name)) for name in terms]
         except (OSError, TypeError, ValueError) as error:
             raise AnsibleError(f"Cannot load the password {', '.join(map(str, terms))}: {error}") from error

@@ -136,6 +136,7 @@ def test_migration_is_awaited_to_its_end(run, world, end):
     assert (done.get("failed", False), "is FAILED" in done.get("msg", "")) == (end == "FAILED",) * 2, done
 
 
+@pytest.mark.slow
 def test_update_without_an_agent_is_rolled_back_after_the_deadline(run, world):
     run()
     failed = run(state="updated", content=JOB.replace("cpu=0.1", "cpu=100"), pending_timeout=3)
