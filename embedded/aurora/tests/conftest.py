@@ -138,7 +138,7 @@ def named(mark, file="cmdline"):
 
 
 def kill_processes(pids):
-    """A listed process may have ended since: by itself, or with one that was killed before it."""
+    """A listed process may have ended since: by itself, or with its parent."""
     for pid in pids:
         with contextlib.suppress(ProcessLookupError):
             os.kill(pid, signal.SIGKILL)
