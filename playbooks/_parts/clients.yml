@@ -9,3 +9,4 @@
     - name: Install and configure the Aurora clients
       ansible.builtin.include_role:
         name: aurora.cluster.devtools
+        tasks_from: _turn

@@ -21,5 +21,6 @@
     - name: Install, configure and start monitoring
       ansible.builtin.include_role:
         name: aurora.cluster.cluster_monitoring
+        tasks_from: _turn
         apply: {any_errors_fatal: true}
       when: __monitors is not string and inventory_hostname in __monitors

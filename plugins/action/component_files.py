@@ -14,13 +14,15 @@ from ansible.utils.display import Display
 from ansible_collections.aurora.cluster.plugins.module_utils._look.certificates import DIRECTORY, is_certificate_file
 from ansible_collections.aurora.cluster.plugins.module_utils._new_address import names_address
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import select_looks
-from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component import Component, Files, packed
-from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component_action import ComponentAction
-from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.unplanned import (
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import REFUSED
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.states import member_row
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.role_parameters import (
     list_bad_values,
-    list_refusals,
     list_unshared_settings,
 )
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.role_place import check_group
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component import Component, Files, packed
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component_action import ComponentAction
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.variables import RoleVariables
 
 AUTHORITY = f"{DIRECTORY}/ca.crt"
@@ -42,8 +44,6 @@ def list_files_with_address(component: Component, seen: dict[str, Any]) -> Files
 
 def choose_files(component: Component, seen: dict[str, Any], task: dict[str, Any]) -> dict[str, Any] | None:
     """Return the module's options for what a task asks, or None if there is nothing to do. `seen` is the component's fact."""
-    if task.get("check_only"):  # a role in a user's play, before it installs anything
-        return None
     if task.get("address_only"):  # the machine has a new address
         files = list_files_with_address(component, seen)
         return {"files": packed(files)} if files else None
@@ -52,6 +52,13 @@ def choose_files(component: Component, seen: dict[str, Any], task: dict[str, Any
     if "paths" in task:  # remove these paths, if they are the component's, and keep the rest
         return {"claim": component.claim()}
     return component.to_remove(seen)  # remove the whole component
+
+
+def list_refusals(component: Component, seen: dict[str, Any]) -> list[str]:
+    """Return what the plan refuses for this member, regardless of the other members."""
+    running = any(daemon["active"] for daemon in seen["daemons"].values())
+    row = member_row(component.about["component"], "", {**seen, "wanted": component.wanted()}, running, operation="")
+    return [row.reason] if row.state == REFUSED else []
 
 
 def refuse(errors: list[str], task_vars: dict[str, Any]) -> None:
@@ -65,9 +72,10 @@ class ActionModule(ComponentAction):
         self.deprecate("about", "machine")
         task_vars = task_vars or {}
         deploys = self._task.args.get("state") != "absent"
-        is_unplanned = deploys and "__aurora_cluster_plan" not in task_vars
-        if is_unplanned and (role := self._task.args.get("role")):
-            refuse(list_bad_values(role, task_vars, RoleVariables(role, task_vars, self._templar)), task_vars)
+        is_single_step = deploys and "__aurora_cluster_plan" not in task_vars  # a user calls the entry point configure
+        if is_single_step and (role := self._task.args.get("role")):
+            variables = RoleVariables(role, task_vars, self._templar)
+            refuse(check_group(role, variables) or list_bad_values(role, task_vars, variables), task_vars)
             for warning in list_unshared_settings(role, task_vars):
                 Display().warning(warning)
         component, options = self.build_component(self._task.args, task_vars)
@@ -80,7 +88,7 @@ class ActionModule(ComponentAction):
         seen = look["ansible_facts"][fact]
         if deploys:
             refuse(component.about.get("errors", []), task_vars)
-        if is_unplanned:
+        if is_single_step:
             refuse(list_refusals(component, seen), task_vars)
         chosen = choose_files(component, seen, options)
         if chosen is None:

@@ -60,6 +60,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+acquired:
+  description: Whether this task took the lock. False if this run held it already.
+  returned: always
+  type: bool
+  version_added: 1.2.0
 other:
   description: The other run that holds the lock. Empty if this run holds it, or no run does.
   returned: always
@@ -153,11 +158,14 @@ def main() -> None:
         },
     )
     other: dict = {}
+    is_new = False
     if module.params["state"] == "held":
+        with alone(LOCK) as stream:
+            is_new = read(stream).get("id") != module.params["run"]["id"]
         other = take(LOCK, module.params["run"], module.params["instead_of"])
     else:
         release(LOCK, module.params["run"])
-    module.exit_json(changed=False, other=other)
+    module.exit_json(changed=False, other=other, acquired=is_new and not other)
 
 
 if __name__ == "__main__":

@@ -87,6 +87,21 @@ make down
 test "$(iptables -S)" = "$before"
 """
 
+# The user first learns what is missing. Root, with the capabilities of a plain container, installs it. Then the user builds again.
+DEMO = """
+useradd --create-home ada
+cp --recursive /root/cluster /home/ada
+chown --recursive ada: /home/ada
+demo_as_ada() { setpriv --reuid=ada --regid=ada --clear-groups env HOME=/home/ada make --directory=/home/ada/cluster demo; }
+confined() { setpriv --bounding-set=-all,+chown,+dac_override,+fowner,+fsetid,+kill,+setgid,+setuid --inh-caps=-all "$@"; }
+demo_as_ada && exit 1
+confined make up && exit 1
+confined make demo
+demo_as_ada
+test -z "$(grep --no-messages -E 'java|mesos|python|aurora|thermos' /proc/[0-9]*/comm)"
+test -z "$(find /tmp -maxdepth 1 -name 'aurora-demo-*')"
+"""
+
 
 def run_in_system(release: str, script: str) -> str:
     # The cgroups of machines are outside the system, so they must go after a failure too.
@@ -109,6 +124,15 @@ def test_make_up(release):
     assert f"sudo make up CLUSTER=fresh{release}" in said
     assert "Hello World from " in said
     assert "firewall of this computer" not in said
+
+
+@pytest.mark.parametrize("release", SYSTEMS)
+def test_make_demo(release):
+    said = run_in_system(release, DEMO)
+    assert said.count("sudo apt-get install") == 1
+    assert "To see a job run without machines" in said
+    outputs = said.split("Its output:")[1:]
+    assert ["Hello World" in output for output in outputs] == [True, True]
 
 
 def test_plain_commands_without_make():

@@ -1,5 +1,5 @@
 ---
-# One member's turn, by the entry point `_run_step` of its role, or main. After a failure, no other member has a turn.
+# One member's turn, by the entry point `_run_step` of its role, or _turn. After a failure, no other member has a turn.
 - name: Update the member and report any failure
   block:
     - name: Move the member's state aside
@@ -13,8 +13,10 @@
     - name: Update the member
       ansible.builtin.include_role:
         name: aurora.cluster.{{ _run_component }}
-        tasks_from: "{{ 'main' if _run_component in __aurora_cluster_plan.recovery.reconfigured | default([]) else _run_step | default('main') }}"
+        tasks_from: "{{ '_turn' if __reconfigured or _run_step | default('main') == 'main' else _run_step }}"
         rolespec_validate: false # preflight has
+      vars:
+        __reconfigured: "{{ _run_component in __aurora_cluster_plan.recovery.reconfigured | default([]) }}"
   rescue:
     - name: Report the failure and how to roll back
       ansible.builtin.fail:

@@ -118,7 +118,10 @@ def hosts_entries(
     if isinstance(hosts, str) or not isinstance(hosts, (list, tuple)):
         raise AnsibleError(f"hosts_entries needs a list of host names, got {hosts!r}")
     if not hosts:
-        raise AnsibleError("hosts_entries: no hosts given (the group is empty or does not exist)")
+        raise AnsibleError(
+            "hosts_entries: no hosts given (the group is empty or does not exist). "
+            "The role hosts needs these lines in the inventory, or the same in YAML:\n    [aurora_cluster:children]\n    YOUR_GROUP"
+        )
     if isinstance(candidates, str) or not candidates:
         raise AnsibleError("hosts_entries: candidates must be a list of variable names")
     on_missing = _renamed.current_value("on_missing", on_missing, Display().deprecated)

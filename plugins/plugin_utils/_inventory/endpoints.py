@@ -27,13 +27,17 @@ Hostvars = Mapping[str, Mapping[str, object]]
 Groups = Mapping[str, list]
 MESOS_PATH = "/mesos"
 FOREIGN_ZOOKEEPER = "aurora_cluster_zookeeper"
+NO_ZOOKEEPER = (
+    f" Each role needs its hosts in the group of its own name, and ZooKeeper's servers in {FOREIGN_ZOOKEEPER} or in these lines:"
+    "\n    [zookeeper:children]\n    YOUR_GROUP"
+)
 
 
-def _members(group: object, filter_name: str) -> list[str]:
+def _members(group: object, filter_name: str, advice: str = "") -> list[str]:
     if isinstance(group, str) or not isinstance(group, (list, tuple)) or not group:
         raise AnsibleError(
             f"{filter_name} needs the members of a group (a list of host names), got {group!r}. "
-            "Add at least one host to the inventory group."
+            f"Add at least one host to the inventory group.{advice}"
         )
     return [str(name) for name in group]
 
@@ -82,7 +86,8 @@ def zk_endpoints(group: list[str], hostvars: Hostvars | int | None = None, port:
     if any(foreign):
         return str(next(filter(None, foreign)))
     names = sorted(
-        _members(group, "zk_endpoints"), key=lambda name: str(setting(hostvars, {}, "zookeeper_id", name)).zfill(3)
+        _members(group, "zk_endpoints", NO_ZOOKEEPER),
+        key=lambda name: str(setting(hostvars, {}, "zookeeper_id", name)).zfill(3),
     )
     return ",".join(f"{name}:{setting(hostvars, {}, 'zookeeper_client_port', name)}" for name in names)
 

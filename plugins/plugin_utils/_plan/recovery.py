@@ -40,6 +40,7 @@ class Request:
     survivor: str = ""  # restore_from, if it names a machine
     components: list[str] = field(default_factory=list)  # restore_components
     gone: list[str] = field(default_factory=list)  # restore_gone
+    confirmed: bool = False  # whether aurora_cluster_confirm is the cluster's name
 
 
 @dataclass
@@ -246,17 +247,21 @@ def _protect_survivors(rows: Rows, looks: dict[str, Looks], groups: Groups) -> N
                     row.update(state=REFUSED, reason=_explain_lost_majority(loss), turn="")
 
 
-def _plan_empty_zookeeper(rows: Rows, looks: dict[str, Looks], group: list[str]) -> None:
+def _plan_empty_zookeeper(rows: Rows, looks: dict[str, Looks], groups: Groups, confirmed: bool) -> None:
     """Start ZooKeeper without data if all its servers were emptied, because they do not elect a leader by themselves."""
-    servers = looks.get("zookeeper", {})
+    servers, group = looks.get("zookeeper", {}), groups.get("zookeeper", [])
     if len(group) < 2 or judge_ensemble("zookeeper", servers, group).emptied != list(group):
         return
     held_jobs = any(seen.get("kind") == EMBEDDED for seen in looks.get("aurora_scheduler", {}).values())
+    may_have_held_jobs = bool(groups.get("aurora_scheduler")) and not looks.get("aurora_scheduler")
     for row in rows:
         if row["component"] != "zookeeper" or row["host"] not in group or row["state"] == REFUSED:
             continue
-        if held_jobs:
-            reason = "has lost its state, with all jobs. To start without them, run aurora.cluster.zookeeper, and reboot the agents to end their tasks."
+        if held_jobs or (may_have_held_jobs and not confirmed):
+            reason = (
+                "has lost its state, with all jobs of an embedded scheduler. To start without them, run aurora.cluster.zookeeper "
+                "-e aurora_cluster_confirm=CLUSTER_NAME, and reboot the agents to end the tasks of the lost jobs."
+            )
             row.update(
                 state=REFUSED, reason=f"{reason} To keep them, restore a backup (aurora.cluster.restore).", turn=""
             )
@@ -274,7 +279,7 @@ def plan_recovery(rows: Rows, looks: dict[str, Looks], groups: Groups, operation
         recovery = _plan_restore(looks, groups, request)
     elif operation != "replace":  # that operation empties the schedulers itself
         _protect_survivors(rows, looks, groups)
-        _plan_empty_zookeeper(rows, looks, groups.get("zookeeper", []))
+        _plan_empty_zookeeper(rows, looks, groups, request.confirmed)
     for component, hosts in recovery.set_aside.items():
         _add_reason(rows, component, hosts, "will move its state aside, and copy the state of the others")
     for component, source in recovery.sources.items():

@@ -3,7 +3,8 @@
 - name: "Check that the ensemble can maintain quorum without {{ inventory_hostname }}"
   aurora.cluster.component_health:
     daemon: "{{ _common_component }}"
-    members: "{{ _common_others | aurora.cluster.members(hostvars, _common_component) }}"
+    members: "{{ _common_members | selectattr('host', 'in', _common_others) if _common_members is defined
+      else _common_others | aurora.cluster.members(hostvars, _common_component) }}"
     need: "{{ (_common_needs | length > 0) | ternary(_common_needs | length, groups[_common_component] | aurora.cluster.quorum) }}"
     restarting: "{{ [inventory_hostname] | aurora.cluster.members(hostvars, _common_component) | first if _common_alone else omit }}"
     timeout: 30 # the member before this one may still be catching up

@@ -9,7 +9,7 @@
 - name: Initialise the replicated log of a new Aurora cluster
   when: not ansible_facts['aurora_cluster_aurora_scheduler'].state
   vars:
-    __aurora_scheduler_looks: "{{ hostvars | aurora.cluster._looks_of(groups, 'aurora_scheduler') }}"
+    __aurora_scheduler_looks: "{{ __aurora_cluster_plan.looks | default(hostvars | aurora.cluster._looks_of(groups, 'aurora_scheduler')) }}"
     __aurora_scheduler_logs: "{{ __aurora_scheduler_looks | selectattr('state') | length }}"
     # In check mode nobody was given the log of the one that leads, as a plan in which all stand still has it.
     __aurora_scheduler_would_have: "{{ ansible_check_mode

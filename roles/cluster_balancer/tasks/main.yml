@@ -1,44 +1,7 @@
 ---
-- name: Check the variables, if no playbook of the collection has
-  ansible.builtin.include_role:
-    name: aurora.cluster._common
-    tasks_from: check_alone
+- name: Plan the changes, and give each member its turn
+  ansible.builtin.include_tasks:
+    file: "{{ role_path }}/../_common/tasks/_alone.yml"
+    apply: {ignore_errors: false, ignore_unreachable: false} # a play must not ignore a refusal
   vars:
-    _common_about: "{{ __cluster_balancer_about }}"
-  when: __aurora_cluster_plan is undefined
-
-- name: Install HAProxy
-  ansible.builtin.include_tasks: install.yml
-  when: "'cluster_balancer' not in __aurora_cluster_plan.installed[inventory_hostname] | default([])"
-
-- name: List the healthy instances of each route
-  aurora.cluster.route_info: &routes
-    routes: "{{ hostvars | aurora.cluster._routes(groups) }}"
-    members: {cluster_balancer: "{{ [inventory_hostname] | aurora.cluster.members(hostvars, 'cluster_balancer') }}"}
-  register: __cluster_balancer_before
-  when: not ansible_check_mode
-
-- name: Configure the load balancer
-  ansible.builtin.import_tasks: configure.yml
-
-- name: Start the load balancer
-  ansible.builtin.import_tasks: service.yml
-
-- name: Remove the keys that are no longer used
-  aurora.cluster.component_files:
-    state: absent
-    paths: "{{ __cluster_balancer_unused }}"
-  vars:
-    __cluster_balancer_keys: "{{ ansible_facts['aurora_cluster_cluster_balancer'].ownership.files | select('match', '/etc/aurora-cluster/cluster-balancer-') }}"
-    __cluster_balancer_unused: "{{ __cluster_balancer_keys
-      | difference(__cluster_balancer_certificates | map(attribute='path') + __cluster_balancer_login_file | list) }}"
-  when: __cluster_balancer_unused | length > 0
-
-- name: Check the health of the load balancer
-  ansible.builtin.import_tasks: health.yml
-
-- name: Warn of routes that do not serve
-  aurora.cluster.route_info:
-    <<: *routes
-    before: "{{ __cluster_balancer_before.healthy }}"
-  when: not ansible_check_mode
+    _common_role: cluster_balancer

@@ -23,7 +23,7 @@ mesos_master_hostname: "{{ inventory_hostname }}"
 mesos_master_cluster: "{{ aurora_cluster_name | default('example') }}"
 mesos_master_zk: "{{ groups['zookeeper'] | default([]) | aurora.cluster.zk_url('/mesos', hostvars) }}"
 # A majority of all masters, those outside --limit too.
-mesos_master_quorum: "{{ groups['mesos_master'] | aurora.cluster.quorum }}"
+mesos_master_quorum: "{{ groups['mesos_master'] | default([inventory_hostname], true) | aurora.cluster.quorum }}"
 # Who may do what, as Mesos' ACLs: action to a list of rules. Empty for everything that a login allows.
 mesos_master_acls: {}
 # Further logins of a secured cluster, principal to password: other frameworks, and people.

@@ -43,7 +43,8 @@ def shown(tmp_path):
         play = {"hosts": "localhost", "gather_facts": False, "vars": {**python, "_common_about": about}}
         play["tasks"] = [{"name": "Write settings", "ansible.builtin.import_role": role}]
         (tmp_path / "play.yml").write_text(json.dumps([play]))
-        command = ["ansible-playbook", "-i", "localhost,", "-c", "local", "--check", *arguments, tmp_path / "play.yml"]
+        (hosts := tmp_path / "hosts.ini").write_text("[mesos_master]\nlocalhost\n")
+        command = ["ansible-playbook", "-i", hosts, "-c", "local", "--check", *arguments, tmp_path / "play.yml"]
         environ = {**os.environ, "ANSIBLE_NOCOLOR": "1", "ANSIBLE_FORCE_COLOR": "0"}
         done = run_ansible(command, cwd=ROOT, env=environ)
         assert done.returncode == 0, done.stdout + done.stderr

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.unplanned import find_shared_ids
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.role_parameters import find_shared_ids
 from run_ansible import run_ansible
 
 ROOT = Path(__file__).parents[3]

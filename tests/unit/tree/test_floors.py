@@ -77,4 +77,6 @@ def test_preflight_is_not_a_library():
         "machine_problems",
         "option_problems",
         "owners",
+        "role_parameters",
+        "role_place",
     }

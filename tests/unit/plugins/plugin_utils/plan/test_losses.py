@@ -196,3 +196,9 @@ def test_an_emptied_zookeeper_starts_without_data_only_if_it_held_no_jobs(kind, 
     schedulers = [{**holder(SCHEDULER, "none"), "kind": kind}] * 3
     turns, _orders, refused = plan({ZOOKEEPER: [emptied(ZOOKEEPER)] * 3, SCHEDULER: schedulers})
     assert (turns[:3], "restore a backup" in refused) == ([turn] * 3, not turn)
+
+
+@pytest.mark.parametrize(("confirmed", "turn"), [(True, "start"), (False, "")])
+def test_an_emptied_zookeeper_needs_a_confirmation_if_no_scheduler_was_inspected(confirmed, turn):
+    turns, _orders, refused = plan({ZOOKEEPER: [emptied(ZOOKEEPER)] * 3, SCHEDULER: []}, confirmed=confirmed)
+    assert (turns, "aurora_cluster_confirm" in refused) == ([turn] * 3, not confirmed)

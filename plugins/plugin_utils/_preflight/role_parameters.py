@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What a role checks by itself in a user's play, where neither preflight nor the plan runs."""
+"""Check the values that a role gets in a user's play. Preflight sees only those of the inventory."""
 
 from __future__ import annotations
 
@@ -14,11 +14,10 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_def
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import load_roles
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.written import spelling
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.ownership import explain_conflicts
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.states import changed_identity
-from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component import Component
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.agreement import check_quorums
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 
-FROM_INVENTORY = {*READ_BY_OTHERS, "cluster_balancer_routes", "cluster_balancer_certificates"}
+FROM_INVENTORY = {*READ_BY_OTHERS, "cluster_balancer_routes", "cluster_balancer_certificates"} - {"mesos_slave_serial"}
 
 
 def _find_decimal_modes(name: str, files: Mapping[str, Any]) -> Iterator[str]:
@@ -50,25 +49,15 @@ def list_bad_values(role: str, task_vars: Mapping[str, Any], variables: Mapping[
     names = [name for name in defaults if name in known.options]
     given = [name for name in names if name in task_vars and task_vars[name] != defaults[name]]
     errors = [*find_shared_ids(task_vars["hostvars"], task_vars["groups"])] if role == "zookeeper" else []
-    for name, value in plain_variables(variables, given).items():
+    values, members, quorums = plain_variables(variables, given), task_vars["groups"].get(role, []), Problems()
+    check_quorums(dict.fromkeys(members, values), {role: members}, quorums)
+    errors += [line.partition(": ")[2] for line in quorums.lines()]
+    for name, value in values.items():
         if not isinstance(value, Unresolved):
             errors += find_problems(name, _drop_tolerated(name, value), known)
         if name.endswith("_files") and isinstance(value, Mapping):
             errors += _find_decimal_modes(name, value)
     return errors
-
-
-def _list_moved_directories(component: Component, seen: Mapping[str, Any]) -> list[str]:
-    """Return an error for each changed directory of a member that has state. The member would start without its data."""
-    directories = component.about.get("state", {}).get("settings", [])
-    guarded = [item for item in component.wanted()["identity"] if item["setting"] in directories]
-    return changed_identity({**seen, "wanted": {"identity": guarded}}, running=True, operation="")[0] if guarded else []
-
-
-def list_refusals(component: Component, seen: Mapping[str, Any]) -> list[str]:
-    """Return what the plan would refuse on this machine, because it loses data or takes something of the user's."""
-    conflicts = explain_conflicts(component.about["component"], seen)
-    return [*seen["problems"], *_list_moved_directories(component, seen), *filter(None, [conflicts])]
 
 
 def list_unshared_settings(role: str, task_vars: Mapping[str, Any]) -> list[str]:

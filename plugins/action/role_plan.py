@@ -1,0 +1,183 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The steps in which a role in a user's play gets its plan. roles/_common/tasks/_alone.yml registers the result of each step for the next.
+
+Each host checks and describes itself, because hostvars lacks a role's parameters. The step `plan` reports the errors of all hosts together.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible.errors import AnsibleActionFail, AnsibleConnectionFailure
+from ansible.utils.display import Display
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, DAEMONS, ENSEMBLES
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import members
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import LEAVING_GROUP
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.own_play import Play, list_batches, plan_play
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import is_confirmed
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.role_parameters import (
+    list_bad_values,
+    list_unshared_settings,
+)
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.role_place import (
+    check_group,
+    check_names,
+    list_needed_names,
+)
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component_action import (
+    ComponentAction,
+    component_looks,
+)
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.variables import RoleVariables
+
+Values = dict[str, Any]
+CHECKED, LOOKED, PEERS, PLAN = "_common_checked", "_common_looked", "_common_peers", "_common_plan"
+
+
+def select_companions(hosts: list[str], task_vars: Values) -> list[str]:
+    """Return those of the hosts that have begun this call of the role together with this host. A `when` may leave out others."""
+    checked, hostvars = task_vars[CHECKED], task_vars["hostvars"]
+    if not checked["in_step"]:
+        return [host for host in hosts if host == task_vars["inventory_hostname"]]
+    return [host for host in hosts if hostvars[host].get(CHECKED, {}).get("call") == checked["call"]]
+
+
+def list_peers(role: str, task_vars: Values) -> list[str]:
+    """Return the members of an ensemble that do not describe themselves now."""
+    groups = task_vars["groups"]
+    if role not in ENSEMBLES or task_vars["inventory_hostname"] not in groups.get(role, []):
+        return []
+    companions = select_companions(
+        [host for host in groups[role] if host in task_vars["ansible_play_batch"]], task_vars
+    )
+    return [host for host in dict.fromkeys([*groups[role], *groups.get(LEAVING_GROUP, [])]) if host not in companions]
+
+
+def list_members(role: str, group: list[str], looks: Values, hostvars: Any) -> list[Values]:
+    """Return where an ensemble answers. The deployed port may have come from a role's parameter."""
+    found: list[Values] = members(group, hostvars, role)
+    for member in found:
+        settings = looks.get(member["host"], {}).get("settings") or {}
+        port = settings.get(COMPONENTS[role].port_setting) or ""
+        if port.isdigit() and int(port) not in member["ports"]:
+            member["ports"].insert(0, int(port))
+    return found
+
+
+def list_objections(hosts: list[str], dropped: list[str], task_vars: Values) -> list[str]:
+    """Return each error of the earlier steps once, with its hosts."""
+    found = {"cannot be inspected; see the error above": select_companions(dropped, task_vars)}
+    for host in hosts:
+        for objection in task_vars["hostvars"][host][LOOKED]["objections"]:
+            found.setdefault(objection, []).append(host)
+    return [f"{join_names(names)}: {objection}" for objection, names in found.items() if names]
+
+
+def refuse(role: str, reasons: list[str]) -> None:
+    if reasons:
+        lines = "".join(f"\n- {reason}" for reason in reasons)
+        raise AnsibleActionFail(
+            f"Nothing has been changed by the role {role} on these hosts. It cannot continue:{lines}"
+        )
+
+
+class ActionModule(ComponentAction):
+    def run(self, tmp: None = None, task_vars: Values | None = None) -> Values:
+        super().run(tmp, task_vars)
+        steps = {
+            "check": self.check_host,
+            "look": self.inspect_host,
+            "peer": self.inspect_peer,
+            "plan": self.make_plan,
+            "order": self.order_turns,
+        }
+        spec = {"role": {"required": True, "choices": [*COMPONENTS]}, "step": {"required": True, "choices": [*steps]}}
+        _checked, given = self.validate_argument_spec(spec)
+        return {"changed": False, **steps[given["step"]](given["role"], task_vars or {})}
+
+    def check_host(self, role: str, task_vars: Values) -> Values:
+        variables = RoleVariables(role, task_vars, self._templar)
+        errors = check_group(role, variables) or list_bad_values(role, task_vars, variables)
+        for warning in list_unshared_settings(role, task_vars):
+            Display().warning(warning)
+        if not errors and role in DAEMONS and role not in task_vars["group_names"]:
+            Display().warning(
+                f"{task_vars['inventory_hostname']} is not in the group {role}, so other roles and playbooks ignore this daemon"
+            )
+        strategy = self._templar.template(self._task.get_play().strategy)
+        return {
+            "call": self._task._uuid,
+            "in_step": strategy.endswith(("linear", "debug")),
+            "is_ensemble": role in ENSEMBLES,
+            "errors": errors,
+            "names": [] if errors else list_needed_names(role, variables),
+        }
+
+    def inspect_host(self, role: str, task_vars: Values) -> Values:
+        machine, errors = task_vars["_common_machine"], list(task_vars[CHECKED]["errors"])
+        if machine["problem"]:
+            errors.append(
+                f"cannot be inspected. Fix that, or leave it out with --limit: {machine['problem']['reason']}"
+            )
+        would_get_names = self._task.check_mode and task_vars.get("__hosts_written", {}).get("changed")
+        if not errors and not would_get_names:
+            errors = check_names(role, RoleVariables(role, task_vars, self._templar), machine)
+        if errors:
+            return {"objections": errors, "peers": []}
+        answer = self.look_at(*self.build_component({"role": role}, task_vars), task_vars)
+        return {**answer, "peers": list_peers(role, task_vars)}
+
+    def inspect_peer(self, role: str, task_vars: Values) -> Values:
+        """Look at the delegate with this host's description. So only what all members share counts as wanted, and no fact is set."""
+        component, options = self.build_component({"role": role}, task_vars)
+        ask = {
+            **(component.about["ask"] if component else {}),
+            "host": task_vars["__peer"],
+            "address": task_vars["__peer"],
+        }
+        try:
+            answer = self.look_at(component, {**options, "ask": ask}, task_vars)
+        except AnsibleConnectionFailure as error:
+            answer = {"msg": str(error)}
+        for seen in component_looks(answer):
+            seen["wanted"]["identity"] = [item for item in seen["wanted"]["identity"] if "operation" in item]
+            return {"seen": seen}
+        return {"reason": f"{task_vars['__peer']} cannot be inspected: {answer.get('msg')}"}
+
+    def make_plan(self, role: str, task_vars: Values) -> Values:
+        hostvars, groups = task_vars["hostvars"], dict(task_vars["groups"])
+        hosts = select_companions(task_vars["ansible_play_batch"], task_vars)
+        dropped = sorted(set(task_vars["ansible_play_hosts_all"]).difference(task_vars["ansible_play_hosts"]))
+        refuse(role, list_objections(hosts, dropped, task_vars))
+
+        if not set(hosts) <= set(groups.get(role, [])):  # see role_place.py
+            groups[role] = hosts if role in ENSEMBLES else list(task_vars["ansible_play_batch"])
+        group, peers = groups[role], plain(task_vars[PEERS].get("results", []))
+        looks = {host: plain(find_look(hostvars[host], role)) for host in hosts}
+        for peer in peers:
+            if "seen" in peer and (peer["__peer"] in group or peer["seen"]["settings"] is not None):
+                looks[peer["__peer"]] = peer["seen"]
+        play = Play(role, hosts, dropped=[host for host in dropped if host in group])
+        play.confirmed = is_confirmed(hostvars, groups, hosts)
+        if not task_vars[CHECKED]["in_step"]:
+            play.unordered = sorted(set(task_vars["ansible_play_batch"]).intersection(group).difference(hosts))
+        plan = plan_play(play, looks, groups)
+        if plan["refusals"]:
+            refuse(role, plan["refusals"] + [peer["reason"] for peer in peers if "reason" in peer])
+        ensemble = group if role in ENSEMBLES else []
+        return {
+            **plan,
+            "to_do": any(plan["turns"].values()),
+            "peers": sorted(set(looks).difference(hosts)),
+            "members": list_members(role, ensemble, looks, hostvars) if ensemble else [],
+            "looks": [looks[host] for host in ensemble if host in looks],
+        }
+
+    def order_turns(self, role: str, task_vars: Values) -> Values:
+        variables = RoleVariables(role, task_vars, self._templar)
+        serial = plain(variables["mesos_slave_serial"]) if role == "mesos_slave" else 1
+        return {"batches": list_batches(task_vars[PLAN]["turns"], task_vars["hostvars"], role, serial)}

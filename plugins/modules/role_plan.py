@@ -1,0 +1,56 @@
+#!/usr/bin/python
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: role_plan
+author: The aurora.cluster authors (!UNKNOWN)
+version_added: 1.2.0
+short_description: (internal) Plan the changes of a role in a user's play
+description:
+  - Makes the plan of the playbook C(site) for one component, and fails if the plan refuses a change. It changes nothing.
+  - Each step reads what the role C(_common) has registered of the steps before it.
+options:
+  role:
+    description: The component.
+    type: str
+    required: true
+  step:
+    description:
+      - V(check) checks the host's group and variables, V(look) inspects the host, and V(peer) inspects another member of its ensemble.
+      - V(plan) makes the plan, and V(order) divides the members into batches.
+    type: str
+    choices: [check, look, peer, plan, order]
+    required: true
+extends_documentation_fragment:
+  - ansible.builtin.action_common_attributes
+attributes:
+  check_mode:
+    support: full
+  diff_mode:
+    support: none
+  platform:
+    platforms: linux
+"""
+
+EXAMPLES = r"""
+- name: Check the group and the variables
+  aurora.cluster.role_plan:
+    role: zookeeper
+    step: check
+  register: _common_checked
+"""
+
+RETURN = r"""
+turns:
+  description: The turn of each host. It is empty for a host without changes.
+  returned: by the step V(plan)
+  type: dict
+batches:
+  description: The hosts that join or restart, with one list for each batch.
+  returned: by the step V(order)
+  type: list
+  elements: list
+"""

@@ -1,0 +1,92 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Fit the plan of one component into a user's play, which decides which hosts run together. Pure, like the rest of the plan."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from ansible.utils.helpers import pct_to_int
+from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import plan, recovery, resize, states
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import Looks
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import (
+    REFUSED,
+    REPAIR,
+    TURN_JOIN,
+    TURN_ROLL,
+    TURN_START,
+    TURN_STILL,
+)
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names, refusals, table
+
+
+@dataclass
+class Play:
+    """What a user's play does with one role at this moment."""
+
+    component: str
+    hosts: list[str]  # these run the role now, task by task together
+    unordered: list[str] = field(default_factory=list)  # these may run it at any time, with the strategy free
+    dropped: list[str] = field(default_factory=list)  # these have failed earlier in the play, or were unreachable
+    confirmed: bool = False  # aurora_cluster_confirm
+
+
+def _find_obstacle(row: Mapping[str, Any], play: Play, looks: Looks, group: list[str]) -> str:
+    """Return why this play cannot give a member the turn that the plan has chosen; "" if it can."""
+    seen, is_ensemble = looks[row["host"]], play.component in ENSEMBLES
+    if row["turn"] == TURN_ROLL and row["state"] != REPAIR and resize.serves(seen):
+        if play.unordered and (is_ensemble or play.component == "mesos_slave"):
+            return "needs a restart, but the play's strategy cannot restart members in order. Set `strategy: linear`, or `serial: 1`."
+        if play.dropped and is_ensemble:
+            return (
+                f"needs a restart, but {join_names(play.dropped)} failed or was unreachable earlier in the play. "
+                "Fix that first, or leave the machine out with --limit."
+            )
+    if row["turn"] == TURN_STILL and not set(group) <= set(play.hosts):
+        return f"{row['reason']}. Run the role on all members, with `strategy: linear` and without `serial`."
+    if is_ensemble and row["turn"] == TURN_START and seen["state"] is False:
+        later = [host for host in group if host not in play.hosts + play.unordered]
+        absent = [host for host in later if looks[host]["state"] is False and not looks[host]["answer"]]
+        needed = resize.majority(len(group)) if play.component == "zookeeper" else len(group)
+        if len(group) - len(absent) < needed:
+            return f"a new ensemble must start together, but {join_names(absent)} would not. Remove `serial` and --limit for the first run."
+    return ""
+
+
+def plan_play(play: Play, looks: Looks, groups: Mapping[str, list[str]]) -> dict[str, Any]:
+    """Return the plan for the play's hosts. looks has the other members of an ensemble too."""
+    all_looks = {play.component: looks}
+    rows = states.plan(all_looks, dict(groups))
+    recovery.plan_recovery(rows, all_looks, groups, "", recovery.Request(confirmed=play.confirmed))
+    own = set(play.hosts)
+    rows = [row for row in rows if row["host"] in own]
+    for row in rows:
+        if obstacle := _find_obstacle(row, play, looks, groups[play.component]):
+            row.update(state=REFUSED, reason=obstacle, turn="")
+    return {
+        "rows": rows,
+        "table": table(rows),
+        "refusals": refusals(rows),
+        "turns": {row["host"]: row["turn"] for row in rows},
+        "copied_agents": plan.copied_agents(all_looks),
+        "lacking": states.in_states(rows, states.LACKING),
+        # The state after the role has installed the programs of new members.
+        "installed": states.in_states(rows, states.INSTALLED) | states.list_installed_at_once(rows, all_looks),
+    }
+
+
+def list_batches(turns: Mapping[str, str], hostvars: Any, component: str, serial: Any) -> list[list[str]]:
+    """Return the members that join or roll, in the order of `site`, in batches as Ansible's `serial` makes them."""
+    rolling = [host for host, turn in turns.items() if turn == TURN_ROLL]
+    rolling.sort(key=lambda host: plan.rank_member(hostvars[host], component))
+    waiting = [host for host, turn in turns.items() if turn == TURN_JOIN] + rolling
+    sizes = [pct_to_int(size, len(waiting)) for size in (serial if isinstance(serial, list) else [serial])] or [1]
+    batches: list[list[str]] = []
+    while waiting:
+        size = max(sizes[min(len(batches), len(sizes) - 1)], 1)
+        batches.append(waiting[:size])
+        waiting = waiting[size:]
+    return batches

@@ -1,0 +1,55 @@
+---
+# The entry point main of a component: look, plan and act, as site.yml does, but within a user's play.
+# Roles include this file by its path. Each further level of roles would hide variables of the user's outer roles.
+- name: Check the controller's secrets
+  ansible.builtin.include_role:
+    name: aurora.cluster._common
+    tasks_from: check_secrets
+  when: _common_witnesses is undefined
+
+- name: Check the group and the variables
+  aurora.cluster.role_plan: {role: "{{ _common_role }}", step: check}
+  register: _common_checked
+
+- name: Gather facts about the machine
+  aurora.cluster.machine_info:
+    names: "{{ _common_checked.names }}"
+  register: _common_machine
+
+- name: Gather facts about the member
+  aurora.cluster.role_plan: {role: "{{ _common_role }}", step: look}
+  register: _common_looked
+
+- name: Gather facts about the other members
+  aurora.cluster.role_plan: {role: "{{ _common_role }}", step: peer}
+  delegate_to: "{{ __peer }}"
+  loop: "{{ _common_looked.peers }}"
+  loop_control: {loop_var: __peer}
+  register: _common_peers
+  run_once: "{{ _common_checked.in_step }}"
+
+- name: Plan the changes
+  aurora.cluster.role_plan: {role: "{{ _common_role }}", step: plan}
+  register: _common_plan
+  run_once: "{{ _common_checked.in_step }}"
+
+- name: Show the plan
+  aurora.cluster.show:
+    lines: "{{ _common_plan.table }}"
+  when: _common_plan.to_do
+  run_once: "{{ _common_checked.in_step }}"
+
+- name: Carry out the plan, and stop at the first failure
+  ansible.builtin.include_tasks:
+    file: _act.yml
+    apply: {any_errors_fatal: true}
+  vars: &planned
+    __aurora_cluster_plan: "{{ _common_plan }}" # hides the plan of an earlier playbook
+    _common_turn: "{{ _common_plan.turns[inventory_hostname] }}"
+  when: _common_checked.in_step
+
+# The strategy free warns of any_errors_fatal, which takes no template.
+- name: Carry out the plan
+  ansible.builtin.include_tasks: _act.yml
+  vars: *planned
+  when: not _common_checked.in_step

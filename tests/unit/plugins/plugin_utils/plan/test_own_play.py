@@ -1,0 +1,52 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The plan of one role in a user's play."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.own_play import Play, list_batches, plan_play
+from members import GROUP, fresh, member
+
+ZOOKEEPER = "zookeeper"
+SAME, NEW = member(ZOOKEEPER), fresh(ZOOKEEPER)
+CHANGED, WRONG_MODE = (member(ZOOKEEPER, unit_differs={"/zoo.cfg": how}) for how in ("content", "mode"))
+FREE = {"unordered": ["b", "c"]}
+
+
+@pytest.mark.parametrize(
+    ("members", "play", "turn", "refusal"),
+    [
+        ([CHANGED] * 3, {}, "roll", ""),
+        ([CHANGED] * 3, FREE, "", "strategy: linear"),
+        ([WRONG_MODE] * 3, FREE, "roll", ""),
+        ([CHANGED] * 2, {"dropped": ["c"]}, "", "c failed or was unreachable"),
+        ([NEW] * 3, FREE, "start", ""),
+        ([NEW] * 3, {}, "", "Remove `serial`"),
+        ([NEW, SAME, SAME], {}, "join", ""),
+        ([NEW, NEW, SAME], FREE, "", "only c has state"),
+        ([NEW, SAME], {}, "", "did not inspect c"),
+    ],
+)
+def test_a_member_gets_the_turn_that_its_play_can_give(members, play, turn, refusal):
+    plan = plan_play(Play(ZOOKEEPER, ["a"], **play), dict(zip(GROUP, members)), {ZOOKEEPER: GROUP})
+    assert plan["turns"] == {"a": turn}
+    assert [refusal in text for text in plan["refusals"]] == ([True] if refusal else [])
+
+
+def show(component, modes):
+    return {
+        host: {"ansible_facts": {f"aurora_cluster_{component}": member(component, mode)}}
+        for host, mode in modes.items()
+    }
+
+
+def test_new_members_come_first_and_the_leader_last():
+    turns = {"a": "roll", "b": "roll", "c": "join", "d": "start", "e": ""}
+    assert list_batches(turns, show(ZOOKEEPER, {"a": "leader", "b": "follower"}), ZOOKEEPER, 1) == [["c"], ["b"], ["a"]]
+
+
+@pytest.mark.parametrize(("serial", "sizes"), [([1, "25%"], [1, 2, 2, 2, 1]), ("5", [5, 3]), ("1%", [1] * 8)])
+def test_agents_roll_in_batches(serial, sizes):
+    turns = dict.fromkeys("abcdefgh", "roll")
+    batches = list_batches(turns, show("mesos_slave", dict.fromkeys(turns, "agent")), "mesos_slave", serial)
+    assert [len(batch) for batch in batches] == sizes
