@@ -23,6 +23,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.routes i
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import setting
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.offered import bare, task_ports
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import InvalidValueError, read
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import get_loader
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security import certificates as security_certificates
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security import vault
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets, certificate_names
@@ -123,7 +124,7 @@ def balancer_certificates(hostvars: Any, groups: Groups, own_names: list[str], d
         sources = dict(sorted((normalize_name(name), source) for name, source in given.items()))
         issued = [name for name, source in sources.items() if source == AUTHORITY]
         contents = {
-            name: load_certificate(name, source, hostvars._loader)[0]
+            name: load_certificate(name, source, get_loader(hostvars))[0]
             for name, source in sources.items()
             if name not in issued
         }

@@ -20,6 +20,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import default, role_of
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.shared import compute_once
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import drop_omitted
 
@@ -71,6 +72,10 @@ def list_plain_ports(hostvars: Hostvars, groups: Groups, host: str) -> list[int]
     return list(dict.fromkeys(int(str(port)) for port in ports))
 
 
+def _find_host_with_zookeeper(hosts: list[str], hostvars: Hostvars) -> str | None:
+    return next((host for host in hosts if read_variable(hostvars, host, FOREIGN_ZOOKEEPER)), None)
+
+
 def zk_endpoints(group: list[str], hostvars: Hostvars | int | None = None, port: int = 2181) -> str:
     """Return host:port,host:port of an ensemble's members, in the order of their ids.
 
@@ -82,9 +87,8 @@ def zk_endpoints(group: list[str], hostvars: Hostvars | int | None = None, port:
     if not isinstance(hostvars, Mapping):
         port = port if hostvars is None else hostvars
         return ",".join(f"{name}:{port}" for name in _members(group, "zk_endpoints"))
-    foreign = [] if group else [read_variable(hostvars, host, FOREIGN_ZOOKEEPER) for host in hostvars]
-    if any(foreign):
-        return str(next(filter(None, foreign)))
+    if not group and (host := compute_once(_find_host_with_zookeeper, hostvars, hostvars)):
+        return str(read_variable(hostvars, host, FOREIGN_ZOOKEEPER))
     names = sorted(
         _members(group, "zk_endpoints", NO_ZOOKEEPER),
         key=lambda name: str(setting(hostvars, {}, "zookeeper_id", name)).zfill(3),
@@ -167,12 +171,20 @@ def agent_names(machines: list[str], hostvars: Hostvars) -> list[str]:
     return [name(machine) if machine in hostvars else machine for machine in machines]
 
 
+def _find_host_with_name(hosts: list[str], hostvars: Hostvars) -> str | None:
+    for host in hosts:
+        if host in hostvars and hostvars[host].get("aurora_cluster_name") is not None:
+            return host
+    return None
+
+
 def cluster_name(groups: Groups, hostvars: Hostvars) -> str:
     """Return the cluster's name. This also works on the controller, which does not have the variables of the machines' group."""
-    for host in [*groups.get("aurora_cluster", []), "localhost"]:
-        if host in hostvars and (name := hostvars[host].get("aurora_cluster_name")) is not None:
-            return str(name)
-    return "example"
+    machines = groups.get("aurora_cluster", [])
+    # Usually the first machine has the name, and the others need not even be listed.
+    host = _find_host_with_name(machines[:1], hostvars)
+    host = host or compute_once(_find_host_with_name, [*machines, "localhost"], hostvars)
+    return str(hostvars[host]["aurora_cluster_name"]) if host else "example"
 
 
 def quorum(group: list[str]) -> int:

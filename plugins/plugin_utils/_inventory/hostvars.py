@@ -14,7 +14,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups i
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import read_role_files
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.templates import Search
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
-from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import drop_omitted
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import drop_omitted, get_loader
 from jinja2 import Undefined, UndefinedError
 
 ADDRESS_VARIABLES = ("ansible_host", "ansible_ssh_host", "ansible_port", "cluster_address")
@@ -102,7 +102,7 @@ def plain_in_turn(raw, names, loader, host):
 def evaluate_in_role(raw, hostvars, host, role, name):
     """Return the value that a variable has while its role runs, where the role's defaults exist too; or Unresolved."""
     variables = {**read_role_files(role, "defaults"), **raw, "hostvars": hostvars}
-    return plain_variables(HostVarsVars(variables, hostvars._loader, host), [name])[name]
+    return plain_variables(HostVarsVars(variables, get_loader(hostvars), host), [name])[name]
 
 
 def looked_at(name, known):
@@ -127,7 +127,7 @@ def plain_hosts(hostvars, groups, known, imported=None):
         for name in raw:
             if name not in wanted:
                 wanted[name] = looked_at(name, known)
-        hosts[host] = plain_in_turn(raw, [name for name in raw if wanted[name]], hostvars._loader, host)
+        hosts[host] = plain_in_turn(raw, [name for name in raw if wanted[name]], get_loader(hostvars), host)
         # A role's own templates may look at other machines; what is read for other machines may not.
         looking = [
             name
@@ -135,7 +135,7 @@ def plain_hosts(hostvars, groups, known, imported=None):
             if name not in READ_BY_OTHERS and name not in ADDRESS_VARIABLES and "hostvars" in str(raw.get(name))
         ]
         if looking:
-            own = HostVarsVars({**raw, "hostvars": hostvars}, hostvars._loader, host)
+            own = HostVarsVars({**raw, "hostvars": hostvars}, get_loader(hostvars), host)
             hosts[host].update(plain_variables(own, looking))
         for name, value in hosts[host].items():
             if isinstance(value, Unresolved) and name not in READ_BY_OTHERS and (role := known.role_of(name)):

@@ -21,6 +21,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils import _logins
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import cluster_hosts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain, plain_variables
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import Known, effective_value, load_roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.shared import compute_once
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.values import form_of, is_true, value_problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import did_you_mean
@@ -180,6 +181,15 @@ def read(variables: Mapping[str, Any], name: str) -> Any:
     return _convert_value(value, spec)
 
 
+def _pick_host_for_each_value(hosts: list[str], hostvars: HostVars, name: str) -> list[str]:
+    values: dict[str, Any] = {}
+    for host in hosts:
+        variables = hostvars[host]
+        if name in variables and (value := read(variables, name)) not in values.values():
+            values[host] = value
+    return list(values)
+
+
 def read_for_run(variables: Mapping[str, Any], name: str) -> Any:
     """Return an option that has one value for the whole run, so that every play gets the same value.
 
@@ -188,10 +198,8 @@ def read_for_run(variables: Mapping[str, Any], name: str) -> Any:
     hostvars, here = variables.get("hostvars"), variables.get("inventory_hostname")
     if not isinstance(hostvars, HostVars):
         return read(variables, name)
-    found = {}
-    for host in cluster_hosts(variables["groups"]):
-        if name in hostvars.raw_get(host):
-            found[host] = read(hostvars[host], name)
+    hosts = compute_once(_pick_host_for_each_value, cluster_hosts(variables["groups"]), hostvars, name)
+    found = {host: read(hostvars[host], name) for host in hosts}
     if not found:
         return read(variables, name)
     own, inventory = plain_variables(variables, [name]), plain_variables(hostvars[here], [name]) if here else {}

@@ -17,6 +17,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.route_su
     tabulate_routes,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import cluster_name
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import causes, remedies
@@ -286,6 +287,7 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
     machines, components, agents, routes and certificates have the same values by name, for scripts.
     backups: those that are there, the newest last.
     """
+    groups = plain(groups)  # Ansible's lists evaluate all their items for each `in`
     looks, state = collect_looks(hostvars, groups), find_state(hostvars)
     state["members"] = merge_answers(state["members"], looks)
     hosts = groups.get("aurora_cluster", [])

@@ -41,6 +41,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.variable
     check_names,
     check_role_variables,
 )
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import get_loader
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import warn
 
 
@@ -80,7 +81,7 @@ def inventory_problems(hostvars, groups, chosen):
     check_role_variables(hosts, groups, known, problems)
     check_job_roles(hosts, groups, known.defaults, problems, warnings)
     check_receivers(hosts, groups, problems)
-    check_balancers(hosts, groups, hostvars._loader, problems, warnings)
+    check_balancers(hosts, groups, get_loader(hostvars), problems, warnings)
     check_attributes(hosts, groups, warnings)
     check_sources(hosts, groups, known, problems)
     check_versions(hosts, groups, known, chosen, problems)

@@ -5,9 +5,10 @@
 from __future__ import annotations
 
 import copy
+import multiprocessing
 import os
 from collections.abc import Collection, Mapping
-from typing import Any
+from typing import Any, NamedTuple
 
 from ansible.errors import AnsibleError
 from ansible.release import __version__
@@ -45,6 +46,21 @@ def find_task_variables() -> Mapping[str, Any]:
     """Return the variables of the task whose template is being evaluated, without templating; or none if that is unknown."""
     context = TemplateContext.current(optional=True) if TemplateContext else None
     return getattr(getattr(context, "templar", None), "available_variables", {})
+
+
+class Play(NamedTuple):
+    identity: str  # another one for each import of a playbook
+    path: str
+
+
+def find_play() -> Play | None:
+    """Return the play whose task this process runs; or None in the parent of the tasks, or if that is unknown."""
+    worker: Any = multiprocessing.current_process()
+    try:
+        play = worker._task.get_play()
+        return Play(play._uuid, play.get_path().rpartition(":")[0])
+    except AttributeError:
+        return None
 
 
 def drop_omitted(value: Any) -> Any:
