@@ -11,6 +11,12 @@ import re
 from ansible_collections.aurora.cluster.plugins.module_utils._job_roles import DIRECTORY as JOB_ROLES
 
 RIGHTS = ("owner", "mode")  # differences that do not affect a running daemon
+# A change of these files restarts nothing and can lock nobody out.
+HARMLESS = {
+    "/etc/aurora-cluster/aurora-executor-routes.json",
+    "/etc/aurora-cluster/aurora-executor-stop-delay",
+    "/etc/needrestart/conf.d/aurora-cluster.conf",
+}
 
 
 def _version_of(archive: str) -> str:
@@ -115,6 +121,11 @@ def runs_on(seen: dict) -> bool:
     return found <= {*RIGHTS} and not (
         seen["unwanted"] or any(daemon["unread"] or daemon["unmasked"] or daemon.get("hangs") for daemon in daemons)
     )
+
+
+def is_harmless(seen: dict) -> bool:
+    """Return whether only such files differ that need no canary."""
+    return set(seen["differs"]) <= HARMLESS and not differences({**seen, "differs": {}})
 
 
 def down(seen: dict) -> list[str]:

@@ -50,9 +50,9 @@
       loop_control: {loop_var: _common_batch}
 
     # In place of verify.yml. The plan sees neither health nor ACLs.
-    - name: Check the members without changes
+    - name: Check the other members, and write files that need no restart
       ansible.builtin.include_tasks: "{{ role_path }}/tasks/_turn.yml"
-      when: _common_turn == ''
+      when: _common_turn in ['', 'write']
   always:
     # A lock that the user's playbook has taken stays.
     - name: Release the cluster lock

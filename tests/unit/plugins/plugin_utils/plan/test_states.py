@@ -62,6 +62,25 @@ def test_the_state_of_one_member(component, case):
     )
 
 
+ROUTES = {"/etc/aurora-cluster/aurora-executor-routes.json": "content"}
+
+
+@pytest.mark.parametrize(
+    ("besides", "turn"),
+    [
+        ({}, "write"),
+        ({"differs": {**ROUTES, "/etc/aurora-cluster/aurora-executor-zookeeper.json": "content"}}, "roll"),
+        ({"job_roles": {"changes": ["shop: logins"]}}, "roll"),
+        ({"unit_differs": {"/a": "mode"}}, "roll"),
+        ({"unit_unread": "has not read x"}, "roll"),
+        ({"unit_enabled": False}, "roll"),
+        ({"unit_active": False}, "start"),
+    ],
+)
+def test_only_a_harmless_change_goes_to_all_agents_at_once(besides, turn):
+    assert rows("mesos_slave", a=member("mesos_slave", **{"differs": ROUTES, **besides}))["a"][1] == turn
+
+
 @pytest.mark.parametrize("component", states.COMPONENTS)
 def test_where_nothing_is_everything_is_new_and_starts_at_once(component):
     looks = {host: fresh(component) for host in GROUP}
