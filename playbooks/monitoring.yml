@@ -34,6 +34,7 @@
 
 - name: Write the hosts files
   ansible.builtin.import_playbook: hosts.yml
+  vars: {_run_compared: true}
 
 - name: Deploy monitoring
   ansible.builtin.import_playbook: _parts/monitoring.yml

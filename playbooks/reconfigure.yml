@@ -28,6 +28,7 @@
 # An agent's name may be what changes.
 - name: Write the hosts files
   ansible.builtin.import_playbook: hosts.yml
+  vars: {_run_compared: true}
 
 - name: Deploy the Mesos agents
   ansible.builtin.import_playbook: _parts/agents.yml

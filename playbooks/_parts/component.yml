@@ -10,6 +10,7 @@
 
 - name: Write the hosts files
   ansible.builtin.import_playbook: ../hosts.yml
+  vars: {_run_compared: true}
 
 - name: Deploy the ensemble members
   ansible.builtin.import_playbook: ensemble.yml

@@ -55,8 +55,8 @@ def telling(hostvars: Mapping[str, Any], groups: Mapping[str, list[str]], new: s
     """
     machines = groups.get("aurora_cluster", [])
     asked = [host for host in machines if MACHINE in raw(hostvars, host)]
-    others = [host for host in machines if host not in asked]
     own = {host: raw(hostvars, host)[MACHINE].get("hosts") or {} for host in asked}
-    # If a file cannot be compared, a machine that has no component yet may be new.
-    news = [host for host in asked if own[host].get("as_wanted") is False or (host in new and not own[host])]
-    return {host: others[number :: len(news)] for number, host in enumerate(news) if others[number :: len(news)]}
+    others = [host for host in machines if host not in own]
+    # If a file was not compared, as without hosts_manage, a machine that has no component yet may be new.
+    news = [host for host in asked if not own[host].get("as_wanted", host not in new)]
+    return {host: others[number :: len(news)] for number, host in enumerate(news) if others}

@@ -12,8 +12,10 @@ from ansible import context
 from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES, PORTLESS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.core_version import core_problem
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain_groups
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.other_machines import find_given
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import select_hosts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import COLLECTION
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw, telling
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import PLAN
@@ -64,7 +66,7 @@ def list_hosts_to_inspect(
     only_reachable: bool = False,
 ) -> list[str] | str:
     """The filter _hosts_to_inspect: return the machines with components that still need inspection."""
-    hosts = unseen(groups.get("aurora_cluster", []), hostvars, groups, components, operation)
+    hosts = unseen(groups.get("aurora_cluster", []), hostvars, plain_groups(groups), components, operation)
     left_out = set(list_unreachable(hostvars)) if only_reachable else set()
     if only_reachable:  # a machine with a full disk can take a login, but no module
         left_out |= {host for host in hosts if raw(hostvars, host).get("_common_machine", {}).get("problem")}
@@ -92,6 +94,14 @@ def list_hosts_to_update(
     if leaving or state != "present":
         return "aurora_cluster"
     return hosts_files_to_write(groups.get("aurora_cluster", []), hostvars) or "all:!all"
+
+
+def list_firewalls_to_update(hostvars: Any, groups: Mapping[str, list[str]], compared: bool) -> list[str] | str:
+    """The filter _firewalls_to_update: return the machines with a firewall. If preflight has just `compared` them, only differing firewalls count."""
+    hosts = select_hosts(groups.get("aurora_cluster", []), hostvars, "firewall_enabled")
+    if compared:
+        hosts = [host for host in hosts if (raw(hostvars, host).get("_common_machine") or {}).get("firewall", True)]
+    return hosts or "all:!all"
 
 
 def list_telling_hosts(hostvars: Any, groups: Mapping[str, list[str]], state: str) -> list[str] | str:

@@ -7,8 +7,7 @@
     block: "{{ hosts_block }}"
     # The fact only saves time. It is missing if its task was skipped or has failed.
     entries: "{{ [] if hosts_state == 'absent' else __hosts_entries if __hosts_entries is defined else __hosts_wanted }}"
-    # Settings may name a machine that has left the inventory, until aurora.cluster.resize has changed them everywhere.
-    keep_reached_by: [/etc/default/*-cluster, /etc/aurora-cluster/*]
+    keep_reached_by: "{{ __hosts_settings }}"
     state: "{{ hosts_state }}"
     format: "{{ hosts_format }}"
     loopback: "{{ hosts_loopback }}"

@@ -5,4 +5,6 @@ __hosts_rules:
   on_missing: "{{ hosts_on_missing }}"
   domain: "{{ hosts_domain }}"
   duplicates: "{{ hosts_duplicates }}"
+# Settings may name a machine that has left the inventory, until aurora.cluster.resize has changed them everywhere.
+__hosts_settings: [/etc/default/*-cluster, /etc/aurora-cluster/*]
 __hosts_wanted: "{{ __hosts_staying | aurora.cluster.hosts_entries(hostvars, **__hosts_rules) | aurora.cluster._hosts_lines }}"

@@ -8,6 +8,7 @@ from ansible_collections.aurora.cluster.plugins.action.machine_info import wants
 from ansible_collections.aurora.cluster.plugins.module_utils._look.firewall import describe_file
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.status import cluster_status
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.firewalls import compare_firewall
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_of_plays import list_firewalls_to_update
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import cluster_plan
 
 WANTED = {"/rules": {"content": "drop\n", "mode": "0600"}, "/unit": {"content": "[Unit]\n", "mode": "0644"}}
@@ -50,6 +51,15 @@ def test_each_difference_has_a_state_and_a_reason(seen, state, reason):
 )
 def test_only_a_firewall_that_site_sets_up_is_compared(variables, wanted):
     assert wants_firewall({**variables, "inventory_hostname": "a", "hostvars": {"a": variables}}) == wanted
+
+
+def test_the_role_skips_only_a_firewall_that_was_just_seen_as_wanted():
+    seen = {"same": {"firewall": None}, "open": {"firewall": {"state": "start"}}, "unseen": {}}
+    hostvars = {host: {"firewall_enabled": True, "_common_machine": answer} for host, answer in seen.items()}
+    hostvars["without"] = {}
+    groups = {"aurora_cluster": [*hostvars]}
+    assert list_firewalls_to_update(hostvars, groups, compared=True) == ["open", "unseen"]
+    assert list_firewalls_to_update(hostvars, groups, compared=False) == [*seen]
 
 
 @pytest.mark.parametrize("change", [None, {"state": "start", "reason": "the unit is not running"}])

@@ -35,7 +35,7 @@ def test_a_new_machine_is_made_known_to_those_that_limit_leaves_out():
     new = {"agent2": machine(as_wanted=False), "zk1": {}, "agent1": {}}
     assert hosts_left_out(new, GROUPS) == {"agent2": ["zk1", "agent1"]}
     two = {**new, "agent1": machine(as_wanted=False)}
-    assert hosts_left_out(two, GROUPS) == {"agent1": ["zk1"]}
+    assert hosts_left_out(two, GROUPS) == {"agent1": ["zk1"], "agent2": []}, "the firewalls let in each key"
     known = {**new, "agent2": machine(as_wanted=True)}
     assert hosts_left_out(known, GROUPS) == {}
 
@@ -44,6 +44,8 @@ def test_a_machine_whose_hosts_file_cannot_be_compared_may_be_new():
     plan = {"rows": [{"host": "agent2", "state": "new"}]}
     assert hosts_left_out({"zk1": {}, "agent1": {}, "agent2": machine()}, GROUPS) == {}
     told = {"zk1": {}, "agent1": {}, "agent2": {**machine(), "__aurora_cluster_plan": plan}}
+    assert hosts_left_out(told, GROUPS) == {"agent2": ["zk1", "agent1"]}
+    told["agent2"] |= machine(content="127.0.0.1 localhost")  # as with hosts_manage: false
     assert hosts_left_out(told, GROUPS) == {"agent2": ["zk1", "agent1"]}
 
 

@@ -1,0 +1,8 @@
+---
+minor_changes:
+  - site - a new route goes to all agents at once, in one call to each.
+  - site - the role ``firewall`` runs only on machines whose firewall differs. ``aurora.cluster.firewall`` still runs it on every machine.
+bugfixes:
+  - playbooks - the controller no longer reads the variables of all machines for each machine. That made the firewall and ``--limit`` slow in large clusters.
+  - site - with ``--limit``, the other machines' firewalls now let in every new machine, also if ``hosts_manage`` is false, or if most machines are new.
+  - site - with ``--limit``, a new machine's name is no longer written on a machine whose ``hosts_manage`` is false.
