@@ -100,7 +100,7 @@ def build(directory: Path, name: str) -> None:
     for path, text in files.items():
         (root / path).write_text(text)
     upper = directory / "usr"
-    for place in ("bin", "libexec/layouts", "local/sbin"):
+    for place in ("bin", "libexec/layouts", "local/sbin", "sbin"):
         (upper / place).mkdir(parents=True)
     subprocess.run(["cp", "--dereference", Path("/usr/bin/python3"), upper / "libexec/layouts/python3"], check=True)
     asking = Path(__file__).with_name("stand_in.py").read_text()
@@ -110,6 +110,7 @@ def build(directory: Path, name: str) -> None:
         file = upper / ("bin" if program.startswith("python") else "local/sbin") / program
         file.write_text(f"#!{PYTHON} -IS\n{asking}")
         file.chmod(0o755)
+    (upper / "sbin/nft").symlink_to("../local/sbin/nft")
     (directory / "work").mkdir()
     mount(
         "-t", "overlay", "overlay", "-o", f"lowerdir=/usr,upperdir={upper},workdir={directory / 'work'}", root / "usr"
@@ -217,7 +218,8 @@ def add_users(_name: str, *words: str) -> int:
                 or "--dry-run" in words
             ):
                 continue
-            Path("/etc", file).write_text(text + line.format(200 + text.count("\n")))
+            given = rest[0].partition(":")[0] if rest else ""
+            Path("/etc", file).write_text(text + line.format(given if given.isdigit() else 200 + text.count("\n")))
             sys.stderr.write(f"Creating {file} '{name}'.\n")
     return 0
 

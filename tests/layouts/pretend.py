@@ -83,19 +83,22 @@ class Machines:
         self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         assert self.process.stdout.readline() == "ready\n"
 
+    def make_environment(self) -> dict[str, str]:
+        return {
+            **os.environ,
+            "ANSIBLE_CONFIG": str(HERE / "ansible.cfg"),
+            "ANSIBLE_SSH_EXECUTABLE": str(self.directory / "stand_in.py"),
+            "ANSIBLE_SSH_TRANSFER_METHOD": "piped",
+            "MACHINES": str(self.directory / "machines"),
+            "HOME": str(self.directory / "home"),
+            "ANSIBLE_NOCOLOR": "1",
+            "ANSIBLE_STDOUT_CALLBACK": "ansible.builtin.default",  # whose form does not change
+        }
+
     def play(self, inventory: Path, *words: object, **environment: str) -> subprocess.CompletedProcess:
         """Run playbooks as a person does."""
-        return run_ansible(
-            ["ansible-playbook", "-i", inventory, *words],
-            cwd=self.directory / "home",
-            env={
-                **os.environ, "ANSIBLE_CONFIG": str(HERE / "ansible.cfg"), "ANSIBLE_SSH_EXECUTABLE": str(self.directory / "stand_in.py"),
-                "ANSIBLE_SSH_TRANSFER_METHOD": "piped", "MACHINES": str(self.directory / "machines"), "HOME": str(self.directory / "home"),
-                "ANSIBLE_NOCOLOR": "1",
-                "ANSIBLE_STDOUT_CALLBACK": "ansible.builtin.default",  # whose form does not change
-                **environment,
-            },
-        )  # fmt: skip
+        command = ["ansible-playbook", "-i", inventory, *words]
+        return run_ansible(command, cwd=self.directory / "home", env=self.make_environment() | environment)
 
     def remove(self) -> None:
         self.process.communicate("")

@@ -20,6 +20,8 @@ import sys
 import warnings
 from pathlib import Path
 
+import variable_reads
+
 CLONE_NEWNS = 0x20000
 SYS_PIDFD_OPEN = 434
 
@@ -103,6 +105,8 @@ def run(command: list[str]) -> None:
 
     warnings.filterwarnings("ignore", message="AnsibleCollectionFinder has already been configured")
     read_settings()
+    if notes := os.environ.get(variable_reads.VARIABLE):
+        variable_reads.note_reads(notes)
     sys.argv = command
     programs[Path(command[0]).name].cli_executor(command)
 

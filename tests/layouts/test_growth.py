@@ -1,0 +1,155 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The work for one machine does not grow with the number of machines. The tests count reads and calls, and need no clock."""
+
+from __future__ import annotations
+
+import re
+import shutil
+from collections import Counter
+
+import pytest
+import variable_reads
+from layouts.cluster import crashes
+from layouts.full_cluster import MORE_ROUTES, FullCluster
+from layouts.runs import RUNS
+
+pytestmark = pytest.mark.xdist_group("growth")
+FEW, MORE = ["agent1", "agent2"], ["agent1", "agent2", "agent3"]
+WATCHED = "agent2"  # not the first agent, whose settings stand for the group
+RULES = "/etc/aurora-cluster/firewall.nft"
+HELP = (
+    "With one more agent, these tasks read another agent's variables more often. Use run_once, or _inventory/shared.py."
+)
+
+
+def remove_all(clusters):
+    while clusters:
+        clusters.pop().remove()
+
+
+@pytest.fixture
+def full(clusters):
+    remove_all(clusters)
+    clusters.append(FullCluster(MORE))
+    yield clusters[0]
+    remove_all(clusters)
+
+
+def count_reads(cluster, playbook, *options):
+    """Return the finished run, and the reads of the watched agent's variables by task."""
+    notes = cluster.home / "reads"
+    notes.write_text("")
+    environment = {variable_reads.VARIABLE: str(notes)}
+    done = cluster.machines.play(cluster.inventory, f"aurora.cluster.{playbook}", *options, **environment)
+    return done, variable_reads.count_reads(notes, WATCHED)
+
+
+def play(cluster, playbook, *options):
+    done, reads = count_reads(cluster, playbook, *options)
+    assert done.returncode == 0, done.stdout[-3000:] + done.stderr
+    assert reads
+    return done.stdout, reads
+
+
+def list_tasks(said, host):
+    """Return the tasks that a host did not skip."""
+    tasks = re.findall(r"^TASK \[(.*?)\] \*+\n(.*?)(?=^TASK|^PLAY)", said, re.MULTILINE | re.DOTALL)
+    return [title for title, results in tasks if re.search(rf"^(ok|changed): \[{host}\]", results, re.MULTILINE)]
+
+
+def test_plan_and_status(full):
+    """The machines stay empty, because a deployment takes too long for CI. Each playbook that deploys begins with the plays of `plan`."""
+    counts = []
+    for agents in (FEW, MORE):
+        shutil.rmtree(full.home / ".secrets", ignore_errors=True)  # so that both runs take the same tasks
+        full.write_inventory(agents)
+        done, reads = count_reads(full, "plan", "aurora.cluster.status")
+        assert "TASK [Combine the results]" in done.stdout, done.stdout[-3000:]
+        assert re.search(r"^firewall .* install", done.stdout, re.MULTILINE)
+        counts.append(reads)
+    assert counts[0]
+    assert counts[1] - counts[0] == {}, HELP
+
+
+@pytest.mark.operation
+def test_one_more_agent_and_one_more_route(full):
+    full.write_inventory(FEW)
+    play(full, "site")
+    said, few = play(full, "site", "aurora.cluster.status")
+    assert "aurora.cluster.firewall :" not in said, "preflight has found the firewalls as wanted"
+
+    # A machine that is down comes before the watched agent.
+    full.addresses["down"] = "192.0.2.99"
+    full.write_inventory(["down", *MORE])
+    play(full, "site", "--limit", "agent3", "--skip-tags", "verify")
+    for machine in ("core", *FEW):
+        assert "192.0.2.4\tagent3" in full.run_command(machine, "cat /etc/hosts")
+        assert "ip saddr 192.0.2.4 accept" in full.run_command(machine, f"cat {RULES}")
+
+    full.write_inventory(MORE, cluster_balancer_routes=MORE_ROUTES)
+    said = play(full, "site")[0]
+    for agent in MORE:
+        assert "shop/prod/web" in full.run_command(agent, "cat /etc/aurora-cluster/aurora-executor-routes.json")
+    of_agents = said.partition("PLAY [Start Mesos agents")[2].partition("PLAY [Check the running cluster")[0]
+    assert list_tasks(of_agents, WATCHED) == ["Write the files that need no restart"]
+
+    said, more = play(full, "site", "aurora.cluster.status")
+    assert re.findall(r"changed=[1-9]", said) == []
+    assert more - few == {}, HELP
+
+
+@pytest.mark.operation
+def test_site_repairs_each_firewall_that_differs(full):
+    full.write_inventory(MORE)
+    play(full, "site")
+    wanted = full.run_command("agent2", f"cat {RULES}")
+    full.run_command("agent1", "nft delete table inet aurora_cluster")
+    full.run_command("agent2", f"sed -i s/drop/accept/ {RULES}")
+    full.run_command("agent3", "systemctl disable --now aurora-cluster-firewall")
+    said = play(full, "site")[0]
+    assert not [task for task in list_tasks(said, "core") if "firewall" in task]
+    for agent in MORE:
+        full.run_command(agent, "nft list table inet aurora_cluster && systemctl is-active aurora-cluster-firewall")
+        assert full.run_command(agent, f"cat {RULES}") == wanted
+    # What preflight saw is out of date when the last playbook runs.
+    play(full, "plan", "aurora.cluster.hosts_absent", "aurora.cluster.hosts")
+    assert full.run_command("agent2", f"cat {RULES}") == wanted
+
+
+@pytest.mark.operation
+def test_without_hosts_files(full):
+    names = "".join(f"{address} {name}\n" for name, address in full.addresses.items()) + "127.0.0.1 localhost\n"
+    for machine in full.addresses:
+        full.run_command(machine, f"printf '{names}' >/etc/hosts")
+    full.write_inventory(FEW, hosts_manage=False)
+    play(full, "site")
+    few = play(full, "plan")[1]
+    full.write_inventory(MORE, hosts_manage=False)
+    play(full, "site", "--limit", "agent3")
+    assert "ip saddr 192.0.2.4 accept" in full.run_command("core", f"cat {RULES}")
+    assert full.run_command("core", "cat /etc/hosts") == names
+    assert play(full, "plan")[1] - few == {}, HELP
+
+
+def count_in_every_playbook(agents):
+    cluster, found = FullCluster(agents), Counter()
+    try:
+        cluster.write_inventory(agents)
+        for playbook, run in RUNS.items():
+            newest = max(cluster.home.glob("backups/*"), default="")
+            options = f"{run.arguments} {run.secured}".replace("AGENT", "agent1").replace("NEWEST", str(newest))
+            done, reads = count_reads(cluster, playbook, *options.split())
+            assert done.returncode == 0 or run.refuses, done.stdout[-3000:]
+            assert crashes(done.stdout + done.stderr) == []
+            found.update({f"{playbook}: {task}": count for task, count in reads.items()})
+    finally:
+        cluster.remove()
+    return found
+
+
+@pytest.mark.operation
+def test_every_playbook(clusters):
+    remove_all(clusters)
+    few, more = count_in_every_playbook(FEW), count_in_every_playbook(MORE)
+    assert few
+    assert more - few == {}, HELP
