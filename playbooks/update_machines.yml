@@ -130,6 +130,9 @@
   become: true
   vars: *proxy
   tasks: &turn
+    - name: Check the earlier batches
+      ansible.builtin.import_tasks: _parts/tasks/check_batches.yml
+
     - name: Stop here in check mode
       ansible.builtin.meta: end_play
       when: ansible_check_mode
@@ -142,12 +145,9 @@
       register: __aurora_cluster_late
       when: __deadline | length > 0 and now().isoformat() > __deadline
 
-    - name: Skip the machine after its deadline
-      ansible.builtin.meta: end_host
-      when: __aurora_cluster_late is not skipped
-
     - name: Update the machine and report any failure
       ansible.builtin.include_tasks: _parts/tasks/update.yml
+      when: __aurora_cluster_late is skipped # after end_host, the machine would count as lost
 
 - name: Finish the interrupted updates of ensemble members, one at a time
   hosts: "{{ hostvars | default({}) | aurora.cluster._machine_turns('resumed members') }}"

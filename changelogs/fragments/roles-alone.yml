@@ -4,3 +4,4 @@ minor_changes:
   - cluster_lock - return ``acquired``.
 bugfixes:
   - A role on a host outside its group, or with names that do not resolve, shows the lines to add. It used to crash, or to start standalone servers.
+  - A rolling change stops if a machine becomes unreachable. It used to continue with the next batch.

@@ -11,6 +11,9 @@
   any_errors_fatal: true
   become: true
   pre_tasks:
+    - name: Check the earlier batches
+      ansible.builtin.import_tasks: tasks/check_batches.yml
+
     - name: Drain the agent and discard its registration
       ansible.builtin.include_role:
         name: aurora.cluster.mesos_slave

@@ -32,6 +32,9 @@
   become: true
   vars: *step
   tasks:
+    - name: Check the earlier batches
+      ansible.builtin.import_tasks: tasks/check_batches.yml
+
     - name: Update the Mesos agent
       ansible.builtin.import_tasks: tasks/member.yml
       vars: *agent

@@ -46,6 +46,9 @@
   any_errors_fatal: true
   become: true
   tasks:
+    - name: Check the earlier batches
+      ansible.builtin.import_tasks: tasks/check_batches.yml
+
     - name: Check that the other members can maintain quorum
       ansible.builtin.include_role:
         name: aurora.cluster._common

@@ -14,6 +14,9 @@
     # A balancer that needs no change may still have lost ZooKeeper, and this tag leaves out verify.yml.
     __checked: "{{ groups['cluster_balancer'] | default([]) if 'cluster_balancer' in ansible_run_tags | default([]) else [] }}"
   tasks:
+    - name: Check the earlier batches
+      ansible.builtin.import_tasks: tasks/check_batches.yml
+
     - name: Update each service on the machine
       ansible.builtin.include_tasks: tasks/member.yml
       loop: "{{ __aurora_cluster_plan.rows | aurora.cluster._rows(host=inventory_hostname, turn=['start', 'roll'], component=__services)

@@ -7,16 +7,22 @@ Each host checks and describes itself, because hostvars lacks a role's parameter
 
 from __future__ import annotations
 
+import time
 from typing import Any
 
 from ansible.errors import AnsibleActionFail, AnsibleConnectionFailure
 from ansible.utils.display import Display
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, DAEMONS, ENSEMBLES
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import members
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import members, setting
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import LEAVING_GROUP
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.own_play import Play, list_batches, plan_play
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.own_play import (
+    Play,
+    cuts_off_ensembles,
+    list_batches,
+    plan_play,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import is_confirmed
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.role_parameters import (
@@ -36,6 +42,8 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.variables im
 
 Values = dict[str, Any]
 CHECKED, LOOKED, PEERS, PLAN = "_common_checked", "_common_looked", "_common_peers", "_common_plan"
+ELECTION, PAUSE = 30, 3  # seconds
+MOST_LOCKS = 5  # playbooks lock every machine of their run, so a few machines of a large group are enough
 
 
 def select_companions(hosts: list[str], task_vars: Values) -> list[str]:
@@ -66,6 +74,22 @@ def list_members(role: str, group: list[str], looks: Values, hostvars: Any) -> l
         if port.isdigit() and int(port) not in member["ports"]:
             member["ports"].insert(0, int(port))
     return found
+
+
+def is_waiting(seen: Values) -> bool:
+    return seen["answer"] is not None and not seen["answer"]["healthy"]
+
+
+def find_first_looks(role: str, peers: list[str], hostvars: Any) -> Values:
+    """Return the looks by which a quicker host has begun a new ensemble. Its state must not count as that of a survivor."""
+    for peer in peers:
+        if looks := hostvars[peer].get(PLAN, {}).get("founds", {}).get(role):
+            return {host: plain(looks[host]) for host in peers if host in looks}
+    return {}
+
+
+def is_bare(seen: Values) -> bool:
+    return seen["settings"] is None and seen["state"] is False
 
 
 def list_objections(hosts: list[str], dropped: list[str], task_vars: Values) -> list[str]:
@@ -128,7 +152,13 @@ class ActionModule(ComponentAction):
             errors = check_names(role, RoleVariables(role, task_vars, self._templar), machine)
         if errors:
             return {"objections": errors, "peers": []}
-        answer = self.look_at(*self.build_component({"role": role}, task_vars), task_vars)
+        component, options = self.build_component({"role": role}, task_vars)
+        answer = self.look_at(component, options, task_vars)
+        # The role before may just have restarted a leader. Members that do not serve would all restart together.
+        deadline = time.monotonic() + (ELECTION if COMPONENTS[role].needs else 0)
+        while any(map(is_waiting, component_looks(answer))) and time.monotonic() < deadline:
+            time.sleep(PAUSE)
+            answer = self.look_at(component, options, task_vars)
         return {**answer, "peers": list_peers(role, task_vars)}
 
     def inspect_peer(self, role: str, task_vars: Values) -> Values:
@@ -161,10 +191,16 @@ class ActionModule(ComponentAction):
         for peer in peers:
             if "seen" in peer and (peer["__peer"] in group or peer["seen"]["settings"] is not None):
                 looks[peer["__peer"]] = peer["seen"]
+        if role not in ENSEMBLES:  # no quorum depends on a host that left the play before our roles
+            dropped = [host for host in dropped if CHECKED in hostvars[host]]
         play = Play(role, hosts, dropped=[host for host in dropped if host in group])
         play.confirmed = is_confirmed(hostvars, groups, hosts)
         if not task_vars[CHECKED]["in_step"]:
             play.unordered = sorted(set(task_vars["ansible_play_batch"]).intersection(group).difference(hosts))
+            if role in ENSEMBLES and is_bare(looks[hosts[0]]):
+                looks |= find_first_looks(role, play.unordered, hostvars)
+        if role == "zookeeper" and role in task_vars["group_names"]:
+            play.cuts_off = cuts_off_ensembles(looks, self.read_client_ports(task_vars), groups)
         plan = plan_play(play, looks, groups)
         if plan["refusals"]:
             refuse(role, plan["refusals"] + [peer["reason"] for peer in peers if "reason" in peer])
@@ -172,10 +208,18 @@ class ActionModule(ComponentAction):
         return {
             **plan,
             "to_do": any(plan["turns"].values()),
-            "peers": sorted(set(looks).difference(hosts)),
+            "locked": sorted(looks)[:MOST_LOCKS],
+            "founds": {role: looks} if ensemble and play.unordered and all(map(is_bare, looks.values())) else {},
             "members": list_members(role, ensemble, looks, hostvars) if ensemble else [],
             "looks": [looks[host] for host in ensemble if host in looks],
         }
+
+    def read_client_ports(self, task_vars: Values) -> Values:
+        """Return the wanted port of each ZooKeeper server. A role's parameter holds for all servers."""
+        name, groups = "zookeeper_client_port", task_vars["groups"]
+        ports = {host: setting(task_vars["hostvars"], groups, name, host) for host in groups["zookeeper"]}
+        own = RoleVariables("zookeeper", task_vars, self._templar)[name]
+        return ports if own == ports[task_vars["inventory_hostname"]] else dict.fromkeys(ports, own)
 
     def order_turns(self, role: str, task_vars: Values) -> Values:
         variables = RoleVariables(role, task_vars, self._templar)

@@ -162,6 +162,11 @@ def test_a_third_run_changes_nothing(run_job):
     assert (run.status, run.changes, [read_starts(unit) for unit in UNITS]) == (0, {}, before), run.said
 
 
+def test_zookeeper_does_not_leave_the_port_that_the_masters_know():
+    run = MACHINES.play("cluster.yml", variables={"zookeeper_client_port": 2182}, cwd=CHECKOUT, **ENVIRONMENT)
+    assert (run.status, run.changes, "would lose ZooKeeper" in run.words) == (2, {}, True), run.said
+
+
 def test_a_member_that_is_down_starts_first_and_the_leader_restarts_last(run_job):
     masters = Daemons(MACHINES, "master")
     tasks = masters.read_state()[0]

@@ -31,29 +31,42 @@ class Play:
     hosts: list[str]  # these run the role now, task by task together
     unordered: list[str] = field(default_factory=list)  # these may run it at any time, with the strategy free
     dropped: list[str] = field(default_factory=list)  # these have failed earlier in the play, or were unreachable
+    cuts_off: bool = False  # whether ZooKeeper leaves all the ports at which other ensembles reach it
     confirmed: bool = False  # aurora_cluster_confirm
 
 
 def _find_obstacle(row: Mapping[str, Any], play: Play, looks: Looks, group: list[str]) -> str:
     """Return why this play cannot give a member the turn that the plan has chosen; "" if it can."""
     seen, is_ensemble = looks[row["host"]], play.component in ENSEMBLES
+    if play.cuts_off:
+        return (
+            "zookeeper_client_port would change on all servers, so the masters and schedulers would lose ZooKeeper. "
+            "Revert the port, or make this change with aurora.cluster.site, which inspects these daemons too."
+        )
     if row["turn"] == TURN_ROLL and row["state"] != REPAIR and resize.serves(seen):
         if play.unordered and (is_ensemble or play.component == "mesos_slave"):
             return "needs a restart, but the play's strategy cannot restart members in order. Set `strategy: linear`, or `serial: 1`."
-        if play.dropped and is_ensemble:
+        if play.dropped:
             return (
                 f"needs a restart, but {join_names(play.dropped)} failed or was unreachable earlier in the play. "
                 "Fix that first, or leave the machine out with --limit."
             )
     if row["turn"] == TURN_STILL and not set(group) <= set(play.hosts):
         return f"{row['reason']}. Run the role on all members, with `strategy: linear` and without `serial`."
-    if is_ensemble and row["turn"] == TURN_START and seen["state"] is False:
-        later = [host for host in group if host not in play.hosts + play.unordered]
-        absent = [host for host in later if looks[host]["state"] is False and not looks[host]["answer"]]
-        needed = resize.majority(len(group)) if play.component == "zookeeper" else len(group)
-        if len(group) - len(absent) < needed:
-            return f"a new ensemble must start together, but {join_names(absent)} would not. Remove `serial` and --limit for the first run."
+    if is_ensemble and row["turn"] == TURN_START:
+        later = [host for host in group if host in looks and host not in play.hosts + play.unordered]
+        absent = [host for host in later if not looks[host]["answer"]]
+        needs_all = play.component != "zookeeper" and all(look["state"] is False for look in looks.values())
+        if len(group) - len(absent) < (len(group) if needs_all else resize.majority(len(group))):
+            return f"a new or stopped ensemble must start together, but {join_names(absent)} would not. Remove `serial` and --limit for this run."
     return ""
+
+
+def cuts_off_ensembles(looks: Looks, ports: Mapping[str, object], groups: Mapping[str, list[str]]) -> bool:
+    """Return whether the identity of masters or schedulers forbids these client ports. Their roles would refuse too late."""
+    deployed = {f"{host}:{seen['settings'].get('clientPort')}" for host, seen in looks.items() if seen["settings"]}
+    has_clients = any(len(groups.get(name, [])) > 1 for name in ENSEMBLES if name != "zookeeper")
+    return has_clients and states.only_ports_change(deployed, {f"{host}:{port}" for host, port in ports.items()})
 
 
 def plan_play(play: Play, looks: Looks, groups: Mapping[str, list[str]]) -> dict[str, Any]:

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import setting
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import TOP_GROUP
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import READ_BY_OTHERS, plain_variables
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import find_problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import read_role_files
@@ -16,8 +17,11 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolv
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.written import spelling
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.agreement import check_quorums
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.security import check_security
 
 FROM_INVENTORY = {*READ_BY_OTHERS, "cluster_balancer_routes", "cluster_balancer_certificates"} - {"mesos_slave_serial"}
+SECURITY = [f"aurora_cluster_{name}" for name in ("security", "secrets", "secrets_encrypted")]
+PLACES = ["aurora_cluster_secrets_directory", "inventory_dir", "cluster_address", "ansible_host"]
 
 
 def _find_decimal_modes(name: str, files: Mapping[str, Any]) -> Iterator[str]:
@@ -43,21 +47,27 @@ def find_shared_ids(hostvars: Any, groups: Mapping[str, list[str]]) -> Iterator[
             yield f"{first} and {host} both have zookeeper_id {number}: give each server its own id in the inventory"
 
 
+def _check_together(role: str, values: Mapping[str, Any], task_vars: Mapping[str, Any]) -> list[str]:
+    """Return the problems with the quorum, the secrets and the certificate of this host."""
+    host, members, problems = task_vars["inventory_hostname"], task_vars["groups"].get(role, []), Problems()
+    check_quorums(dict.fromkeys(members, values), {role: members}, problems)
+    check_security({host: values}, {TOP_GROUP: [host], role: [host]}, problems)
+    return [line.partition(": ")[2] for line in problems.lines()]
+
+
 def list_bad_values(role: str, task_vars: Mapping[str, Any], variables: Mapping[str, Any]) -> list[str]:
     """Return what preflight would say of the values that the user gives a role. `variables` evaluates them."""
     known, defaults = load_roles(), read_role_files(role, "defaults")
     names = [name for name in defaults if name in known.options]
     given = [name for name in names if name in task_vars and task_vars[name] != defaults[name]]
     errors = [*find_shared_ids(task_vars["hostvars"], task_vars["groups"])] if role == "zookeeper" else []
-    values, members, quorums = plain_variables(variables, given), task_vars["groups"].get(role, []), Problems()
-    check_quorums(dict.fromkeys(members, values), {role: members}, quorums)
-    errors += [line.partition(": ")[2] for line in quorums.lines()]
+    values = plain_variables(variables, [*given, *SECURITY])
     for name, value in values.items():
         if not isinstance(value, Unresolved):
             errors += find_problems(name, _drop_tolerated(name, value), known)
         if name.endswith("_files") and isinstance(value, Mapping):
             errors += _find_decimal_modes(name, value)
-    return errors
+    return errors or _check_together(role, {**values, **plain_variables(variables, PLACES)}, task_vars)
 
 
 def list_unshared_settings(role: str, task_vars: Mapping[str, Any]) -> list[str]:

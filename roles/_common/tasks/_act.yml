@@ -7,9 +7,10 @@
         state: held
         take_over: "{{ 'aurora_cluster_take_over' | aurora.cluster._read }}"
       delegate_to: "{{ __locked }}"
-      loop: "{{ [inventory_hostname] + _common_plan.peers if _common_plan.to_do and not ansible_check_mode else [] }}"
+      loop: "{{ _common_plan.locked if _common_plan.to_do and not ansible_check_mode else [] }}"
       loop_control: {loop_var: __locked}
       register: _common_locks
+      run_once: "{{ _common_checked.in_step }}"
 
     - name: Fail if another run holds the lock
       ansible.builtin.fail:
@@ -17,6 +18,7 @@
       vars:
         __refusals: "{{ _common_locks.results | default([]) | map(attribute='refusal') | select }}"
       when: __refusals | length > 0
+      run_once: "{{ _common_checked.in_step }}"
 
     - name: Install the component, or download it for the member's turn
       ansible.builtin.include_tasks: "{{ role_path }}/tasks/install.yml"
@@ -54,10 +56,11 @@
       ansible.builtin.include_tasks: "{{ role_path }}/tasks/_turn.yml"
       when: _common_turn in ['', 'write']
   always:
-    # A lock that the user's playbook has taken stays.
+    # A lock that the user's playbook has taken stays. One host releases all locks, because after a failure some hosts skip this task.
     - name: Release the cluster lock
       aurora.cluster.cluster_lock:
         state: released
       delegate_to: "{{ __locked }}"
       loop: "{{ _common_locks.results | default([]) | selectattr('acquired', 'defined') | selectattr('acquired') | map(attribute='__locked') }}"
       loop_control: {loop_var: __locked}
+      run_once: "{{ _common_checked.in_step }}"

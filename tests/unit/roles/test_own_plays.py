@@ -100,6 +100,7 @@ def test_a_server_keeps_its_data_directory(wrap, tmp_path, name):
         ({"zookeeper_files": {"/etc/key": {"content": "a", "mode": 660}}}, "the mode of /etc/key must be an octal"),
         ({"zookeeper_files": {"/etc/zookeeper/cluster/zoo.cfg": {"content": "a=b"}}}, "must not replace"),
         ({"zookeeper_files": {"/etc/zookeeper/cluster//zoo.cfg": {"content": "a=b"}}}, "must not replace"),
+        ({"aurora_cluster_security": "ssl"}, "aurora_cluster_security"),
         ({"zookeeper_environment": {"JAVA_OPTIONS": "-Xmx1g"}}, "that the role does not already set"),
         ({"zookeeper_options": "{{ {'snapCount': 5000} }} "}, "zookeeper_options"),
     ],

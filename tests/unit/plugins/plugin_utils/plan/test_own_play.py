@@ -4,7 +4,12 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.own_play import Play, list_batches, plan_play
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.own_play import (
+    Play,
+    cuts_off_ensembles,
+    list_batches,
+    plan_play,
+)
 from members import GROUP, fresh, member
 
 ZOOKEEPER = "zookeeper"
@@ -22,6 +27,8 @@ FREE = {"unordered": ["b", "c"]}
         ([CHANGED] * 2, {"dropped": ["c"]}, "", "c failed or was unreachable"),
         ([NEW] * 3, FREE, "start", ""),
         ([NEW] * 3, {}, "", "Remove `serial`"),
+        ([member(ZOOKEEPER, unit_active=False)] * 3, {}, "", "Remove `serial`"),
+        ([CHANGED] * 3, {"cuts_off": True}, "", "zookeeper_client_port"),
         ([NEW, SAME, SAME], {}, "join", ""),
         ([NEW, NEW, SAME], FREE, "", "only c has state"),
         ([NEW, SAME], {}, "", "did not inspect c"),
@@ -50,3 +57,11 @@ def test_agents_roll_in_batches(serial, sizes):
     turns = dict.fromkeys("abcdefgh", "roll")
     batches = list_batches(turns, show("mesos_slave", dict.fromkeys(turns, "agent")), "mesos_slave", serial)
     assert [len(batch) for batch in batches] == sizes
+
+
+@pytest.mark.parametrize(
+    ("ports", "masters", "refused"), [("222", GROUP, True), ("122", GROUP, False), ("222", ["a"], False)]
+)
+def test_zookeeper_keeps_a_port_that_several_masters_know(ports, masters, refused):
+    looks = dict.fromkeys(GROUP, member(ZOOKEEPER, settings={"clientPort": "1"}))
+    assert cuts_off_ensembles(looks, dict(zip(GROUP, ports)), {"mesos_master": masters}) == refused
