@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""docs/performance.md, in which each measurement writes its own section."""
+"""The two pages of figures, in which each measurement writes its own section."""
 
 from __future__ import annotations
 
@@ -12,7 +12,10 @@ import sys
 from collections.abc import Sequence
 from pathlib import Path
 
-PAGE = Path(__file__).parents[2] / "docs/performance.md"
+import yaml
+
+ROOT = Path(__file__).parents[2]
+FOR_PLANNERS = ("Deployment", "Operations", "Many agents")
 
 
 def describe_computer() -> str:
@@ -33,8 +36,10 @@ def format_table(head: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
 def write_section(title: str, script: str, text: str) -> None:
     """Print a section, and replace the section of that title on the page."""
     command = shlex.join(["python", f"tests/bench/{Path(script).name}", *sys.argv[1:]])
-    section = f"## {title}\n\n`{command}`, on {describe_computer()}.\n\n{text.strip()}"
+    page = ROOT / ("docs/performance.md" if title in FOR_PLANNERS else "tests/bench/README.md")
+    version = yaml.safe_load((ROOT / "galaxy.yml").read_text())["version"]
+    section = f"## {title}\n\nVersion {version}: `{command}`, on {describe_computer()}.\n\n{text.strip()}"
     print(section)
-    parts = [part.strip() for part in re.split(r"^(?=## )", PAGE.read_text(), flags=re.MULTILINE)]
+    parts = [part.strip() for part in re.split(r"^(?=## )", page.read_text(), flags=re.MULTILINE)]
     sections = {part.partition("\n")[0]: part for part in parts} | {f"## {title}": section}
-    PAGE.write_text("\n\n".join(sections.values()) + "\n")
+    page.write_text("\n\n".join(sections.values()) + "\n")

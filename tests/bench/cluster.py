@@ -16,14 +16,17 @@ import re
 import resource
 import statistics
 import subprocess
+import sys
 import tempfile
 import time
 from collections.abc import Iterable
 from pathlib import Path
 from typing import NamedTuple
 
+sys.path.insert(0, str(Path(__file__).parents[2] / "collections"))
 import yaml
 from _page import format_table, write_section
+from ansible_collections.aurora.cluster.plugins.plugin_utils._local.machines import local_subnet
 
 ROOT = Path(__file__).parents[2]
 CLUSTER = "bench"
@@ -58,7 +61,7 @@ SECTION = """{table}
 - **Shell provisioner**: `tests/bench/provision.sh`, run on the same six machines one after another, as Vagrant does.
   It gets the list of the packages that the first deployment installed, and the measurement fails if a machine ends with other packages.
   It sets up no passwords and no TLS.
-- **Empty tasks**: a playbook that asks each machine as often as the run without changes does, and does nothing else. No playbook can be faster.
+- **Empty tasks**: a playbook that asks each machine as often as the run without changes does, and does nothing else. It loads none of the collection's filters.
 - **To RUNNING**: from the start of the client to the scheduler's record of that state. `aurora job list` shows what the client's start and one call take.
 - **`make up`** creates the machines, deploys a cluster without `tls` and with a balancer, and runs Hello World.
   The packages and the machines' image exist already.
@@ -112,6 +115,8 @@ class Bench:
         inventory["all"]["vars"] |= yaml.safe_load((LOCAL.parent / "group_vars/all/cluster.yml").read_text())
         inventory["all"]["vars"]["aurora_cluster_packages"] = {"directory": str(ROOT / ".cache/packages")}
         inventory["all"]["vars"]["aurora_cluster_security"] = "tls"
+        # With the sample's template, each empty task would load all our filters, which `site` loads once.
+        inventory["all"]["vars"]["instances_local_subnet"] = local_subnet(CLUSTER)
         self.base = directory / "local.yml"
         self.base.write_text(yaml.safe_dump(inventory))
         self.directory, self.inventories = directory, [self.base]

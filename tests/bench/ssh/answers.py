@@ -1,93 +1,77 @@
 #!/usr/bin/env python
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Stands in for ssh: keeps what machines answer, or answers in their place (tests/bench/scale.py). It never connects to a machine that was made up.
+"""Stands in for ssh, so that one simulated agent answers for many (tests/bench/_fleet.py). It never opens a network connection.
 
-ANSWERS names a directory. Where RECORD is set, the real ssh is called, and the directory gets, for each machine, each module's answers in their
-order. Else they are given again; a machine that is not there answers as the one whose name and address are in the file `model`.
-
-A real ssh takes less of the controller than this program. So ANSWERED/surplus gets the seconds of processor time that each answer took more.
-Answers come at once, or where WAIT is set after the time that they took.
+A simulated machine answers by itself. Any other machine is a copy: it gets the answer that the model gave to the same call of this run.
+The directory ANSWERS has the model's answers, each machine's calls, and the processor seconds of this program.
 """
 
 import os
 import re
-import resource
-import subprocess
 import sys
 import time
-from pathlib import Path
+
+sys.path.insert(0, os.path.join(os.path.dirname(__file__), "../../layouts"))
+import stand_in
 
 MODULE = re.compile(rb"module_fqn='(?:[a-z_]+\.)*([a-z_]+)'")
+FED = re.compile(r"python\S* && sleep 0|dd of=")  # the commands that read a module or a file
+BLOCK = re.compile(r"(# BEGIN aurora\.cluster hosts.*?# END aurora)")  # which is the same on all machines
+PATIENCE = 300  # seconds for the model to answer
 
-# Modules and files come this way.
-FED = re.compile(r"python\S* && sleep 0|dd of=")
 
-
-def place(machine: Path, payload: bytes) -> Path:
-    """Return the file of this answer: each machine counts how often it was asked for what."""
+def count_call(address: str, payload: bytes) -> str:
+    """Note a call, and return the path of the model's answer to it."""
     found = MODULE.search(payload)
-    name = found[1].decode() if found else "shell"
-    machine.mkdir(parents=True, exist_ok=True)
-    counter = machine / f"{name}.count"
-    number = counter.stat().st_size if counter.exists() else 0
-    with counter.open("a", encoding="ascii") as stream:
-        stream.write(".")
-    return machine / f"{name}.{number}"
+    module = found[1].decode() if found else "shell"
+    with open(f"{os.environ['ANSWERS']}/{address}", "a+", encoding="utf-8") as calls:
+        calls.write(f"{module}\n")
+        calls.seek(0)
+        return f"{os.environ['ANSWERS']}/{module}.{calls.read().split().count(module)}"
 
 
-def record(answers: Path, address: str, payload: bytes) -> tuple[int, str]:
-    began = time.monotonic()
-    done = subprocess.run(["ssh", *sys.argv[1:]], input=payload or None, stdout=subprocess.PIPE, check=False)
-    text = done.stdout.decode("utf-8", "surrogateescape")
-    used = resource.getrusage(resource.RUSAGE_CHILDREN)
-    place(answers / address, payload).write_text(
-        f"{done.returncode} {used.ru_utime + used.ru_stime} {time.monotonic() - began}\n{text}",
-        encoding="utf-8",
-        errors="surrogateescape",
-    )
-    return done.returncode, text
+def ask_machine(payload: bytes) -> str:
+    """Return the exit status, a line break and the output. This replaces the standard input and output."""
+    for stream in (0, 1):
+        os.dup2(os.memfd_create("stream"), stream)
+    os.pwrite(0, payload, 0)
+    status = stand_in.ssh()
+    return f"{status}\n{os.pread(1, os.fstat(1).st_size, 0).decode()}"
 
 
-def answer(answers: Path, run: Path, address: str, payload: bytes) -> tuple[int, str]:
-    """Return the answer that is next; of the last one of its kind there is no end."""
-    model, name, prefix = (answers / "model").read_text(encoding="utf-8").split()
-    known = answers / address
-    asked = place(run / address, payload)
-    kind, number = asked.stem, int(asked.suffix[1:])
-    source = known if known.is_dir() else answers / model
-    while not (source / f"{kind}.{number}").exists():
-        if number == 0:
-            return 255, f"no answer was kept of {kind}"
-        number -= 1
-    head, _newline, text = (
-        (source / f"{kind}.{number}").read_text(encoding="utf-8", errors="surrogateescape").partition("\n")
-    )
-    code, seconds, took = head.split()
-    if source != known:
-        high, low = map(int, address.split(".")[2:])
-        text = text.replace(name, f"{prefix}{high * 250 + low}").replace(model, address)
-    text = re.sub(r'"time": [0-9.]+', f'"time": {time.time()}', text)
-    if "@HOSTS@" in text:
-        text = text.replace("@HOSTS@", (answers / "hosts").read_text(encoding="utf-8"))
-    if "WAIT" in os.environ:
-        time.sleep(float(took))
-    with (run / "surplus").open("a", encoding="ascii") as stream:
-        stream.write(f"{time.process_time() - float(seconds)}\n")
-    return int(code), text
+def copy_answer(path: str, address: str) -> str:
+    deadline = time.monotonic() + PATIENCE
+    while not os.path.exists(path):
+        if time.monotonic() > deadline:
+            sys.exit(f"The model did not get the call {os.path.basename(path)}")
+        time.sleep(0.05)
+    with open(path, encoding="utf-8") as kept:
+        parts = BLOCK.split(kept.read())
+    name = f"agent-{address.replace('.', '-')}"
+    model_address = re.compile(re.escape(os.environ["MODEL_ADDRESS"]) + r"\b")
+    parts[::2] = [model_address.sub(address, part).replace(os.environ["MODEL"], name) for part in parts[::2]]
+    return re.sub(r'"time": [0-9.]+', f'"time": {time.time()}', "".join(parts))
 
 
 def main() -> None:
-    answers = Path(os.environ["ANSWERS"])
+    if "-O" in sys.argv or len(sys.argv) < 5:  # no command for a machine
+        return
+    address, command = sys.argv[-2:]
     # For a command without input Ansible leaves its end open.
-    payload = sys.stdin.buffer.read() if FED.search(sys.argv[-1]) else b""
-    address = sys.argv[-2]
-    if "RECORD" in os.environ:
-        code, text = record(answers, address, payload)
-    else:
-        code, text = answer(answers, Path(os.environ["ANSWERED"]), address, payload)
-    sys.stdout.buffer.write(text.encode("utf-8", "surrogateescape"))
-    sys.stdout.flush()
-    os._exit(code)  # without the end of the interpreter, which nobody would count
+    payload = sys.stdin.buffer.read() if FED.search(command) else b""
+    path, output = count_call(address, payload), os.dup(1)
+    is_simulated = os.path.exists(f"{os.environ['MACHINES']}/{address}")
+    answer = ask_machine(payload) if is_simulated else copy_answer(path, address)
+    if address == os.environ["MODEL_ADDRESS"]:
+        with open(f"{path}.new", "w", encoding="utf-8") as kept:
+            kept.write(answer)
+        os.rename(kept.name, path)
+    status, _newline, text = answer.partition("\n")
+    with open(output, "w", encoding="utf-8") as stream:
+        stream.write(text)
+    with open(f"{os.environ['ANSWERS']}/seconds", "a", encoding="utf-8") as seconds:
+        seconds.write(f"{time.process_time()}\n")
+    os._exit(int(status))  # without the end of the interpreter, which nobody would count
 
 
 if __name__ == "__main__":

@@ -1,0 +1,135 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A simulated cluster of tests/layouts, with any number of copies of its agent (ssh/answers.py)."""
+
+from __future__ import annotations
+
+import ipaddress
+import json
+import os
+import re
+import subprocess
+import sys
+import tempfile
+from collections import Counter
+from pathlib import Path
+from typing import NamedTuple
+
+ROOT = Path(__file__).resolve().parents[2]
+sys.path[:0] = [str(ROOT / "tests"), str(ROOT / "tests/support"), str(ROOT / "collections")]
+
+from layouts import pretend
+from layouts.full_cluster import MORE_ROUTES, FullCluster
+
+MODEL = "model-agent"
+COPIES = ipaddress.ip_network("198.18.0.0/16")  # only the simulated network has a route to it
+PING: dict[str, object] = {"tasks": [{"ansible.builtin.ping": {}}]}
+# Makes the certificates of the copies, as their first deployment would.
+CERTIFY: dict[str, object] = {
+    "vars_files": [str(ROOT / "roles/_common/vars/main.yml")],
+    "tasks": [{"ansible.builtin.assert": {"that": "_common_secrets.certificate | length > 0"}}],
+}
+
+
+class Cost(NamedTuple):
+    seconds: float  # of the controller's processors
+    memory: float  # MB of its largest process
+    calls: Counter[str]  # to each agent, by module
+    all_calls: int
+    changed: bool
+
+
+def leave_network() -> None:
+    """Give this process its own network and mounts, as a fleet needs them."""
+    pretend.enter()
+
+
+class Fleet:
+    def __init__(self, spares: int) -> None:
+        """spares: how often an agent will be added."""
+        self.spares = [f"new-agent{number}" for number in range(spares)]
+        self.cluster = FullCluster([MODEL, *self.spares])
+        self.copies: list[str] = []
+
+    def close(self) -> None:
+        self.cluster.remove()
+
+    def deploy(self) -> None:
+        cluster = self.cluster
+        for name, play in {"ping.yml": PING, "certify.yml": CERTIFY}.items():
+            (cluster.home / name).write_text(json.dumps([{"hosts": "aurora_cluster", "gather_facts": False, **play}]))
+        cluster.run_command(MODEL, f"ip route add local {COPIES} dev lo")
+        for machine in ("core", *self.spares):
+            cluster.run_command(machine, f"ip route add {COPIES} via {cluster.addresses[MODEL]}")
+        cluster.write_inventory([MODEL])
+        self._prepare("aurora.cluster.site")
+
+    def grow(self, agents: int) -> None:
+        """Add copies until the cluster has so many agents."""
+        registry = self.cluster.machines.directory / "cluster"  # of the simulated master
+        registered = (registry / f"mesos-agent@{MODEL}").read_text()
+        for number in range(len(self.copies) + 1, agents):
+            name = f"agent-{COPIES[number]}".replace(".", "-")
+            self.copies.append(name)
+            self.cluster.addresses[name] = str(COPIES[number])
+            (registry / f"mesos-agent@{name}").write_text(registered.replace(MODEL, name))
+        self.cluster.write_inventory([MODEL, *self.copies])  # the model must be asked first
+        self._prepare("aurora.cluster.hosts", "aurora.cluster.site", "--limit", f"core,{MODEL}")
+        self._prepare("certify.yml")
+
+    def _prepare(self, *words: str) -> None:
+        done = self.cluster.machines.play(self.cluster.inventory, *words)
+        if done.returncode:
+            sys.exit(done.stdout[-5000:] + done.stderr[-2000:])
+
+    def measure(self, *words: str) -> Cost:
+        """Run ansible-playbook as users do, without the caches of the tests."""
+        cluster = self.cluster
+        with tempfile.TemporaryDirectory() as answers, tempfile.TemporaryFile("w+") as output:
+            environment = cluster.machines.make_environment() | {
+                "ANSIBLE_COLLECTIONS_PATH": str(ROOT / "collections"),
+                "ANSIBLE_SSH_EXECUTABLE": str(ROOT / "tests/bench/ssh/answers.py"),
+                "ANSWERS": answers,
+                "MODEL": MODEL,
+                "MODEL_ADDRESS": cluster.addresses[MODEL],
+            }
+            command = ["ansible-playbook", "-i", str(cluster.inventory), *words]
+            process = subprocess.Popen(
+                command, cwd=cluster.home, env=environment, stdin=subprocess.DEVNULL, stdout=output, stderr=output
+            )
+            _pid, status, used = os.wait4(process.pid, 0)  # with the processes that it has started
+            process.returncode = os.waitstatus_to_exitcode(status)
+            output.seek(0)
+            said = output.read()
+            if process.returncode or re.search(r"(ignored|unreachable)=[1-9]", said):
+                sys.exit(said.partition("PLAY RECAP")[0][-5000:])
+            files = {name: Path(answers, address) for name, address in cluster.addresses.items()}
+            calls = {name: Counter(file.read_text().split()) for name, file in files.items() if file.exists()}
+            stand_in = sum(map(float, Path(answers, "seconds").read_text().split()))
+        if unlike := [name for name in self.copies if calls.get(name) != calls[MODEL]]:
+            sys.exit(f"{unlike[0]} got other calls than the model: {calls.get(unlike[0])}, {calls[MODEL]}")
+        return Cost(
+            seconds=used.ru_utime + used.ru_stime - stand_in,
+            memory=used.ru_maxrss * 1024 / 1e6,
+            calls=calls[MODEL],
+            all_calls=sum(counted.total() for counted in calls.values()),
+            changed=bool(re.search(r"changed=[1-9]", said)),
+        )
+
+    def measure_unchanged(self, *words: str) -> Cost:
+        if (cost := self.measure(*words)).changed:
+            sys.exit(f"{' '.join(words)} has changed the cluster")
+        return cost
+
+    def add_route(self) -> Cost:
+        """Measure a new route, and remove it again."""
+        cost = self.measure("aurora.cluster.site", "-e", json.dumps({"cluster_balancer_routes": MORE_ROUTES}))
+        self._prepare("aurora.cluster.site", "--limit", f"core,{MODEL}")
+        return cost
+
+    def add_agent(self) -> Cost:
+        """Measure a new agent, and stop it again. `grow` removes it from the cluster."""
+        new = self.spares.pop()
+        self.cluster.write_inventory([MODEL, *self.copies, new])
+        cost = self.measure("aurora.cluster.site", "--limit", new)
+        self.cluster.run_command(new, "systemctl stop mesos-agent.service")
+        return cost
