@@ -174,10 +174,11 @@ class Demo:
     def run_job(self, key: str, file: str) -> None:
         def has_started() -> bool:
             states = self.read_states(key)
-            return "FAILED" in states or not states & {"PENDING", "ASSIGNED", "STARTING"}
+            return "FAILED" in states or (bool(states - {"PENDING"}) and not states & {"ASSIGNED", "STARTING"})
 
         def has_result() -> bool:
-            return self.read_states(key) != {"RUNNING"} or bool(self.run("aurora", "task", "logs", key, check=False))
+            states = self.read_states(key) - {"PENDING"}
+            return states != {"RUNNING"} or bool(self.run("aurora", "task", "logs", key, check=False))
 
         print(f"\n$ aurora job create {key} {file}")
         self.run("aurora", "job", "create", key, file)
@@ -192,8 +193,11 @@ class Demo:
             print(self.run("aurora", "job", "status", key, check=False), end="")
             print(self.run("aurora", "task", "logs", "--stderr", "--tail=20", key, check=False), end="")
             raise
+        if waits := "PENDING" in self.read_states(key):
+            print("Some instances are still pending. This demo has only one agent.")
         print("Its output:")
-        print(self.run("aurora", "task", "logs", key) + self.run("aurora", "task", "logs", "--stderr", key), end="")
+        for options in ([], ["--stderr"]):
+            print(self.run("aurora", "task", "logs", *options, key, check=not waits), end="")
 
 
 def show(demo: Demo, file: str, keep: bool) -> None:
