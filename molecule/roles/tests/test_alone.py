@@ -105,7 +105,7 @@ def test_an_emptied_ensemble_that_may_have_held_jobs_needs_a_confirmation(play, 
     for name in NAMES:
         MACHINES.machine(name).check_output("systemctl stop zookeeper && rm -r /var/lib/zookeeper/version-2")
     check_refusal(play(), "aurora_cluster_confirm")
-    run = play("-e", "aurora_cluster_confirm=example")
+    run = play("-e", "aurora_cluster_confirm=example", parameters={"zookeeper_data_log_dir": "/var/lib/zookeeper-log"})
     assert (run.status, sorted(ask_zookeepers().values())) == (0, ENSEMBLE), run.said
 
 

@@ -47,7 +47,7 @@ def _read_server(data: Path, log_data: Path) -> History:
     snapshots = zookeeper.list_files(data / "version-2", "snapshot")
     logs = zookeeper.list_files(log_data / "version-2", "log")
     whole = [zxid for zxid, path in snapshots.items() if zookeeper.is_whole(path)]
-    history = History(votes=bool(whole) or (data / "initialize").exists(), position=max(whole, default=0))
+    history = History(votes=bool(whole) or (log_data / "initialize").exists(), position=max(whole, default=0))
     # The server replays the logs from its newest snapshot on.
     replayed_from = max((zxid for zxid in logs if zxid <= history.position + 1), default=0)
     for zxid, log in logs.items():

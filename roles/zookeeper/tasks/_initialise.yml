@@ -17,9 +17,10 @@
       for epoch in "$data"/version-2/*Epoch; do
         if grep -qsx -- -1 "$epoch"; then rm "$epoch"; fi
       done
-      [ -e "$data/initialize" ] || { touch "$data/initialize"; echo created; }
+      [ -e "$log_data/initialize" ] || { touch "$log_data/initialize"; echo created; }
     creates: "{{ zookeeper_data_dir }}/version-2/snapshot.*"
   environment:
     data: "{{ zookeeper_data_dir }}"
+    log_data: "{{ zookeeper_data_log_dir | default(zookeeper_data_dir, true) }}" # the server looks for the file only there
   register: __zookeeper_initialised
   changed_when: __zookeeper_initialised.stdout == 'created'

@@ -111,6 +111,7 @@ def test_no_proxy_answers_for_a_daemon(monkeypatch):
         ("Zookeeper version: 3.8.0-1, built on 2022\nMode: follower\n", "follower"),
         ("This ZooKeeper instance is not currently serving requests\n", "none"),
         ("", "none"),
+        ("Mode: read-only\n", "read"),
     ],
 )
 def test_a_zookeeper_is_what_it_says(said, mode):
@@ -121,7 +122,7 @@ def test_a_zookeeper_is_what_it_says(said, mode):
 
     with serving(socketserver.TCPServer(("127.0.0.1", 0), Answer)) as port:
         answer = ask.ask("zookeeper", "127.0.0.1", [port])
-    assert (answer["mode"], answer["healthy"]) == (mode, mode != "none")
+    assert (answer["mode"], answer["healthy"]) == (mode, mode == "follower")
 
 
 def test_a_daemon_that_changes_its_port_is_asked_on_both():
