@@ -9,6 +9,7 @@ import pytest
 from scenario import ROOT, Scenario
 
 CLUSTER = Scenario(os.environ["CLUSTER"], ROOT / "inventory/local.yml", unchanged=True)
+SHELL = ["tools/ssh.sh", "devtools1"]
 
 
 @pytest.fixture

@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The commands of docs/jobs.md as they are printed, and further releases of the shop. No request may fail. The tests build on each other."""
+"""The commands of docs/jobs.md as they are printed, and further releases of the shop. No request may fail. The tests build on each other.
+
+The scenario shop runs some of them with the upstream scheduler.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,7 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from conftest import CLUSTER
+from conftest import CLUSTER, SHELL
 from scenario import PLAIN, ROOT, Scenario
 from web_clients import connect
 
@@ -38,7 +41,7 @@ def read_blocks(section: str, language: str = "sh") -> list[str]:
 def run(commands: str, succeeds: bool = True) -> str:
     """Type commands after `make ssh HOST=devtools1`, and return what they print."""
     done = subprocess.run(
-        ["tools/ssh.sh", "devtools1", f"set -e; cd ~/examples/shop\n{commands}"],
+        [*SHELL, f"set -e; cd ~/examples/shop\n{commands}"],
         check=False,
         cwd=ROOT,
         env=PLAIN,
