@@ -111,3 +111,4 @@ def test_an_update_is_not_called_unchanged_while_another_may_roll_back(run, doub
     double.answers["getJobUpdateSummaries"] = {"updateSummaries": [{"key": {"job": {}, "id": "first"}}]}
     code, out, err = run("update", "start", "--wait", KEY, "jobs.aurora")
     assert (code, "unchanged" in out, "is being updated; wait for update first" in err) == (10, False, True), err
+    assert f"`aurora update wait {KEY} first`" in err

@@ -195,6 +195,9 @@ def begin(command: Command, wanted: dict[str, Any], message: str | None, loaded:
         reason = f"Job {command.name} is being updated; wait for update {result['key']['id']} or abort it"
         response = {"responseCode": "INVALID_REQUEST", "details": [{"message": reason}]}
     if ours not in (result.get("updateSummary") or {}).get("metadata", []):  # else an earlier attempt has begun it
+        if "key" in result and response.get("responseCode") != "OK":
+            waiting = f"`aurora update wait {command.name} {result['key']['id']}`"
+            tell(f"An update is active. Follow it with {waiting}, or run `aurora update rollback {command.name}`")
         command.api.accept(response)
     page = command.api.page(*command.job.values(), "update", result["key"]["id"])
     print(f"Job update has started. View your update progress at {page}", flush=True)
