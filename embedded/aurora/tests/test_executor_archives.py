@@ -249,3 +249,10 @@ def test_cache_keeps_the_most_recently_used_archives_that_fit(tmp_path, monkeypa
         os.utime(name, (used, used))
     program.trim_cache(100)
     assert sorted(os.listdir()) == ["former", "present"]
+
+
+def test_unpacked_program_that_only_crashes_fails_the_task_by_name(serve, read_job, run_job):
+    job = read_job(f'Unpack("{serve(APP).url}", sha256="{SUM}")')
+    job["task"]["processes"][1].update(cmdline="ulimit -c 0; kill -SEGV $$", min_duration=0)
+    done = run_job(job)
+    assert (done.message, len(os.listdir(done.sandbox / ".logs/run"))) == ("Failed processes: run (signal SIGSEGV)", 3)

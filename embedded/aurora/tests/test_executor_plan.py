@@ -130,3 +130,23 @@ def test_a_process_runs_a_hundred_times_at_most(code, ephemeral):
     outcome, _now, starts = play({"a": endless, **others}, ends={"a": [(1, code)], "main": [(ALWAYS, 0)]})
     starts = [start for start in starts if start[1] == "a"]
     assert (outcome, len(starts)) == ("FAILED", 100)
+
+
+@pytest.mark.parametrize(
+    ("runs", "settings", "fails"),
+    [
+        ([(-11, 1), (-6, 1), (-11, 1)], {}, True),
+        ([(-11, 1)] * 5, {"max_failures": 5}, True),
+        ([(-11, 1)] * 9, {"max_failures": 0}, False),
+        ([(-11, 1)] * 9, {"ephemeral": True}, False),
+        ([(-11, 60)] + [(-11, 1)] * 9, {}, False),
+        ([(-9, 1)] * 9, {}, False),
+    ],
+)
+def test_process_fails_if_its_first_runs_all_crash_early(runs, settings, fails):
+    made = plan.Plan([Process("a", "x", **settings), Process("b", "x")], [])
+    for number, (code, seconds) in enumerate(runs):
+        assert made.outcome() is None
+        made.start("a", number * 100)
+        made.end("a", code, number * 100 + seconds)
+    assert made.outcome() == (plan.FAILED if fails else None)

@@ -5,12 +5,16 @@ from __future__ import annotations
 
 import collections
 import math
+import signal
 from collections.abc import Iterable
 
 from .job import Order, Process
 
 SUCCESS, FAILED = "SUCCESS", "FAILED"
 RUNS = 100  # of one process, after which it counts as failed
+# A process whose first runs all crash early has never worked, and an update must not take it for running.
+CRASHES = (signal.SIGABRT, signal.SIGBUS, signal.SIGFPE, signal.SIGILL, signal.SIGSEGV)
+FIRST_RUNS, EARLY = 3, 10  # runs, and seconds after their start
 
 
 class Plan:
@@ -32,21 +36,32 @@ class Plan:
         self.failures: collections.Counter[str] = collections.Counter()
         self.codes: dict[str, int] = {}  # of its last run
         self.again: dict[str, float] = {}  # when its next run may start
+        self.started: dict[str, float] = {}  # when its last run began
+        self.early_crashes: collections.Counter[str] = collections.Counter()
 
-    def start(self, name: str) -> None:
+    def start(self, name: str, now: float = 0) -> None:
         self.running.add(name)
+        self.started[name] = now
+
+    def has_only_crashed(self, name: str) -> bool:
+        process = self.processes[name]
+        if process.ephemeral or process.max_failures <= 0:
+            return False
+        return self.early_crashes[name] == self.runs[name] >= max(FIRST_RUNS, process.max_failures)
 
     def end(self, name: str, code: int, now: float) -> None:
-        """Note the end of a run. A negative code is the signal that ended it, which is no failure."""
+        """Note the end of a run. A negative code is the signal that ended it, which alone is no failure."""
         process = self.processes[name]
         self.running.remove(name)
         self.runs[name] += 1
         self.codes[name] = code
         self.failures[name] += code > 0
+        self.early_crashes[name] += -code in CRASHES and now - self.started[name] < EARLY
         self.again[name] = now + process.min_duration
         if code == 0 and not process.daemon:
             self.done.add(name)
-        elif self.runs[name] >= RUNS:  # of an ephemeral one too, so that a new task goes on with it
+        # RUNS holds for an ephemeral process too, so that a new task goes on with it.
+        elif self.runs[name] >= RUNS or self.has_only_crashed(name):
             self.failed.add(name)
         elif code > 0 and 0 < process.max_failures <= self.failures[name]:
             (self.done if process.ephemeral else self.failed).add(name)

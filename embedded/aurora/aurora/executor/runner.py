@@ -86,7 +86,7 @@ class Runner:
         if plan.outcome():
             return
         for name in plan.due(time.monotonic()):
-            plan.start(name)
+            plan.start(name, time.monotonic())
             try:
                 pid = self.start_process(plan.processes[name], plan.runs[name])
             except (OSError, ValueError, RuntimeError) as error:  # the last without a thread for its output
