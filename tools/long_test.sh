@@ -5,7 +5,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-parts=(layouts embedded exoscale hosts partial roles sources default secured grow ha aurora outages fresh)
+parts=(layouts embedded exoscale hosts partial roles sources default secured grow ha aurora shop outages fresh)
 [ "$#" -gt 0 ] || { printf '%s\n' "${parts[@]}"; exit; }
 part=$1
 [[ " ${parts[*]} " = *" $part "* ]] || { echo "long-$part: there is no such part. The parts are: ${parts[*]}" >&2; exit 2; }
@@ -14,7 +14,7 @@ if [ "$part" = outages ] && [ -n "${ROUNDS:-}" ]; then # single rounds are not r
   read -ra rounds <<<"$ROUNDS"
   exec "${outages[@]}" "${rounds[@]}"
 fi
-if [[ "$part" =~ ^(aurora|outages)$ && -z "${AURORA:-}" ]]; then
+if [[ "$part" =~ ^(aurora|shop|outages)$ && -z "${AURORA:-}" ]]; then
   echo "long-$part: left out, because it needs the upstream scheduler: make long-$part AURORA=/path/to/archive.tar"
   exit
 fi

@@ -20,10 +20,10 @@ why() {
 export -f why
 
 if [ "$#" -eq 0 ]; then
-  # These and whole operations take longer than all else together: `make test-operations`. One needs a build of Aurora.
+  # These and whole operations take longer than all else together: `make test-operations`. Two need a build of Aurora.
   export PYTEST_ADDOPTS="-m 'not operation' --durations=15"
   unset PYTHONUNBUFFERED # with it, Python reads each local module from its pipe one byte at a time
-  left_out=(aurora exoscale grow ha hosts partial roles sources)
+  left_out=(aurora exoscale grow ha hosts partial roles shop sources)
   names=()
   for name in molecule/*/; do
     name="$(basename "$name")"
@@ -64,13 +64,13 @@ print(local_bridge(sys.argv[1]))' "$1")"
 }
 
 for scenario in "$@"; do
-  if [ "$scenario" = aurora ]; then
+  if [[ "$scenario" =~ ^(aurora|shop)$ ]]; then
     if [ -z "${AURORA:-}" ]; then
-      echo "molecule: left out aurora, which needs a build of the upstream scheduler: AURORA=/path/to/archive.tar tools/molecule.sh aurora"
+      echo "molecule: left out $scenario, which needs a build of the upstream scheduler: AURORA=/path/to/archive.tar tools/molecule.sh $scenario"
       continue
     fi
-    rm -rf .cache/builds/mol-aurora
-    CLUSTER=mol-aurora tools/take_scheduler.sh "$AURORA"
+    rm -rf ".cache/builds/mol-$scenario"
+    CLUSTER="mol-$scenario" tools/take_scheduler.sh "$AURORA"
   fi
   echo "== molecule: $scenario"
   # Machines of this name alone are the scenario's: others may come and go meanwhile.

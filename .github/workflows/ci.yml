@@ -48,7 +48,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [layouts, embedded, exoscale, hosts, partial, roles, sources, default, secured, grow, ha, aurora, outages, fresh]
+        part: [layouts, embedded, exoscale, hosts, partial, roles, sources, default, secured, grow, ha, aurora, shop, outages, fresh]
     container: *debian
     steps:
       - *git
@@ -56,7 +56,7 @@ jobs:
       - *owner
       - *pythons
       - name: Download the upstream scheduler's archive, which the repository's variable AURORA_ARCHIVE_URL names
-        if: matrix.part == 'aurora' || matrix.part == 'outages'
+        if: matrix.part == 'aurora' || matrix.part == 'shop' || matrix.part == 'outages'
         env:
           URL: ${{ vars.AURORA_ARCHIVE_URL }}
         run: /usr/lib/apt/apt-helper download-file "${URL:?set the variable AURORA_ARCHIVE_URL}" /tmp/aurora-scheduler.tar
