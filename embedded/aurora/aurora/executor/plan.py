@@ -50,7 +50,7 @@ class Plan:
         return self.early_crashes[name] == self.runs[name] >= max(FIRST_RUNS, process.max_failures)
 
     def end(self, name: str, code: int, now: float) -> None:
-        """Note the end of a run. A negative code is the signal that ended it, which alone is no failure."""
+        """Note the end of a run. A negative code is the signal that ended it, which is no failure by itself."""
         process = self.processes[name]
         self.running.remove(name)
         self.runs[name] += 1
@@ -60,7 +60,7 @@ class Plan:
         self.again[name] = now + process.min_duration
         if code == 0 and not process.daemon:
             self.done.add(name)
-        # RUNS holds for an ephemeral process too, so that a new task goes on with it.
+        # RUNS holds for an ephemeral process too, so that a new task runs it again.
         elif self.runs[name] >= RUNS or self.has_only_crashed(name):
             self.failed.add(name)
         elif code > 0 and 0 < process.max_failures <= self.failures[name]:
