@@ -13,11 +13,13 @@ from pathlib import Path
 from typing import BinaryIO, NamedTuple
 
 from ansible_collections.aurora.cluster.plugins.module_utils._stored.protobuf import read_bytes, read_varint
+from ansible_collections.aurora.cluster.plugins.module_utils._stored.snappy import decompress
 
 LOG_BLOCK = 32768
 LOG_HEADER = struct.Struct("<IHB")  # checksum, length, kind
 WHOLE, FIRST, MIDDLE, LAST = 1, 2, 3, 4
 FOOTER = 48
+SNAPPY, ZSTANDARD = b"\x01", b"\x02"  # the byte after a block
 MAGIC = struct.pack("<Q", 0xDB4775248B80FB57)
 MALFORMED = (ValueError, IndexError, struct.error)
 
@@ -68,9 +70,12 @@ def _read_block(stream: BinaryIO, handle: bytes) -> Iterator[tuple[bytes, bytes]
         raise ValueError("a block is truncated")
     stream.seek(offset)
     block = stream.read(size)
-    if stream.read(1) == b"\x01":
-        raise NotImplementedError("the table is compressed")
-    end = size - 4 - 4 * int.from_bytes(block[-4:], "little")
+    compression = stream.read(1)
+    if compression == SNAPPY:
+        block = decompress(block)
+    elif compression == ZSTANDARD:  # Mesos never asks for it
+        raise NotImplementedError("the table is compressed with Zstandard")
+    end = len(block) - 4 - 4 * int.from_bytes(block[-4:], "little")
     key, at = b"", 0
     while at < end:
         shared, at = read_varint(block, at)

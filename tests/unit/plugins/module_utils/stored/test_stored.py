@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a member's files say. Mesos 1.11 and ZooKeeper 3.8 wrote samples.tar.gz; ZooKeeper's log is truncated, as after a power cut."""
+"""What a member's files say. Mesos 1.11 and ZooKeeper 3.8 wrote samples.tar.gz; ZooKeeper's log is truncated, as after a power cut.
+
+`compressed` is `logged` after Debian's LevelDB 1.23, which has Snappy, has opened it.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +16,7 @@ import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils._stored.agent import list_running_tasks
 from ansible_collections.aurora.cluster.plugins.module_utils._stored.history import History, read_history
 
-COMPONENT = {"logged": "mesos_master", "compacted": "mesos_master", "initialised": "aurora_scheduler"}
+COMPONENT = {**dict.fromkeys(("logged", "compacted", "compressed"), "mesos_master"), "initialised": "aurora_scheduler"}
 
 
 @pytest.fixture
@@ -27,7 +30,7 @@ def read(samples, path):
     return read_history(COMPONENT.get(name, name), [str(samples / name)])
 
 
-@pytest.mark.parametrize(("name", "position"), [("logged", 9), ("compacted", 9), ("initialised", 0)])
+@pytest.mark.parametrize(("name", "position"), [("logged", 9), ("compacted", 9), ("compressed", 9), ("initialised", 0)])
 def test_a_replica_tells_its_length(samples, name, position):
     assert read(samples, name) == History(votes=True, written=position > 0, position=position)
 
