@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import contextlib
 import json
+import socket
 import threading
 from collections.abc import Callable
 from pathlib import Path
@@ -12,7 +13,7 @@ from typing import Any
 
 from kazoo.client import KazooClient
 from kazoo.exceptions import KazooException, NoAuthError, NoNodeError
-from kazoo.handlers.threading import KazooTimeoutError
+from kazoo.handlers.threading import KazooTimeoutError, SequentialThreadingHandler
 
 from .members import is_starting
 
@@ -32,13 +33,22 @@ def load_logins(path: Path) -> Logins:
         return []
 
 
+class ImpatientHandler(SequentialThreadingHandler):
+    """Kazoo would wait a whole session for a server that drops packets, before it tries the next server."""
+
+    def create_connection(self, *arguments: Any, **options: Any) -> socket.socket:
+        return super().create_connection(*arguments, **{**options, "timeout": ANSWER})
+
+
 class Reader:
     """Methods raise one of ERRORS if ZooKeeper does not answer, and NoAuthError if it refuses."""
 
     def __init__(self, ensemble: str, logins: Logins, watch: Callable[[Any], None] | None = None) -> None:
         """watch is called with each change of a job that was read. The caller starts `client`."""
         retry = {"max_tries": -1, "max_delay": 1}
-        self.client = KazooClient(ensemble, timeout=SESSION, connection_retry=retry, auth_data=logins)
+        self.client = KazooClient(
+            ensemble, timeout=SESSION, handler=ImpatientHandler(), connection_retry=retry, auth_data=logins
+        )
         self._watch = watch
         self._settled: dict[str, dict[tuple[int, str], bytes | None]] = {}
 

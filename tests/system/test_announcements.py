@@ -60,6 +60,17 @@ def test_no_answer_and_a_refusal_are_not_taken_for_no_tasks(package, place, monk
         package.targets.find_targets(f"127.0.0.1:{free_port()}", "/services", [])
 
 
+def test_a_server_that_drops_packets_is_passed_over(package, place, monkeypatch):
+    monkeypatch.setattr("random.shuffle", lambda _servers: None)
+    # Kazoo's own limit for a connection stays above the limit for all servers, with room for a busy computer.
+    monkeypatch.setattr(package.reader, "SESSION", 120)
+    monkeypatch.setattr(package.targets, "CONNECT", 40)
+    # Linux drops the packets for a listener whose queue is full.
+    with socket.create_server(("127.0.0.1", 0), backlog=0) as silent, socket.create_connection(silent.getsockname()):
+        ensemble = f"127.0.0.1:{silent.getsockname()[1]},{place.ensemble}"
+        assert package.targets.find_targets(ensemble, "/unused", []) == []
+
+
 def test_the_follower_recovers_when_the_name_of_zookeeper_resolves_again(package, place, monkeypatch):
     def fail(*_words):
         raise socket.gaierror(socket.EAI_AGAIN, "Temporary failure in name resolution")
