@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import http.client
+import json
 import os
 import re
 from collections.abc import Iterable
@@ -26,6 +27,17 @@ FORMER_FLAGS = {
     "collector.filesystem.mount-points-exclude": "collector.filesystem.ignored-mount-points",
     "collector.filesystem.fs-types-exclude": "collector.filesystem.ignored-fs-types",
 }
+# Since Linux 6.15, ext4 shows `emergency_ro` instead of `ro` after an error, and Debian's exporter does not know that word.
+# So a loop in its unit writes a metric for its collector of text files. The file is in /run, because the root may be the broken disk.
+RUNTIME = "cluster-node-exporter"
+LINK = "/var/lib/prometheus/node-exporter/aurora-cluster.prom"
+LIST_BROKEN = (
+    r'$4 ~ /,emergency_ro(,|$)/ && !seen[$1]++ { gsub(/\\040/, " ", $2); gsub(/[^ -~]|["\\]/, "?", $2);'
+    r' print "node_filesystem_emergency_ro{mountpoint=\"" $2 "\"} 1" }'
+)
+WATCH = (
+    f"cd /run/{RUNTIME} && while :; do LC_ALL=C awk '{LIST_BROKEN}' /proc/mounts >new && mv new disks; sleep 30; done"
+)
 
 
 def choose_flags(port: int, defaults_file: str) -> list[str]:
@@ -45,6 +57,10 @@ def render_drop_in(flags: list[str]) -> str:
         "# Written by Ansible; a change by hand is undone by the next run.\n"
         f"# To override a flag, set it in /etc/default/{PACKAGE} and run aurora.cluster.monitoring.\n"
         f"[Service]\nExecStart=\nExecStart={command}\n"
+        f"RuntimeDirectory={RUNTIME}\n"
+        f"ExecStartPost=-/usr/bin/setsid --fork /bin/sh -c {json.dumps(WATCH).replace('$', '$$')}\n"
+        f"ExecStartPost=-+/bin/ln --symbolic --force --no-target-directory /run/{RUNTIME}/disks {LINK}\n"
+        f"ExecStopPost=-+/bin/rm --force {LINK}\n"
     )
 
 

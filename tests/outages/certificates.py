@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import datetime
 import time
+from pathlib import Path
 
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
@@ -21,15 +22,19 @@ for file in pathlib.Path("/etc/aurora-cluster").glob("*.pem"):
 """
 
 
-def shorten_certificate(cluster: Cluster, machine: str, end: datetime.datetime) -> None:
-    """Sign a machine's certificate again, and replace it on the controller and on the machine."""
-    file = cluster.secrets / f"{machine}.crt"
-    signer = serialization.load_pem_private_key((cluster.secrets / "ca.key").read_bytes(), None)
+def sign_again(file: Path, end: datetime.datetime) -> bytes:
+    signer = serialization.load_pem_private_key(file.with_name("ca.key").read_bytes(), None)
     old = x509.load_pem_x509_certificate(file.read_bytes())
     serial = x509.random_serial_number()
     builder = x509.CertificateBuilder(old.issuer, old.subject, old.public_key(), serial, extensions=[*old.extensions])
     signed = builder.not_valid_before(end - LIFE).not_valid_after(end).sign(signer, hashes.SHA256())
-    new = signed.public_bytes(serialization.Encoding.PEM)
+    return signed.public_bytes(serialization.Encoding.PEM)
+
+
+def shorten_certificate(cluster: Cluster, machine: str, end: datetime.datetime) -> None:
+    """Sign a machine's certificate again, and replace it on the controller and on the machine."""
+    file = cluster.secrets / f"{machine}.crt"
+    new = sign_again(file, end)
     cluster.run_on(machine, "python3", REPLACE.format(old=file.read_bytes().strip(), new=new.strip()))
     file.write_bytes(new)
 

@@ -82,9 +82,11 @@ WRONG = {
     "DiskHasNoInodes": {'node_filesystem_files_free{machine="a", fstype="ext4", mountpoint="/"}': 5},
     "MemoryIsFull": {'node_memory_MemAvailable_bytes{machine="a"}': 1},
     "CertificateExpiresSoon": {'certificate_expiry_seconds{machine="a"}': 29 * DAY},
+    "CertificateHasExpired": {'certificate_expired{machine="a"}': "_x20 1"},
     "AuthorityExpiresSoon": {'authority_expiry_seconds{machine="a"}': 29 * DAY},
 }
 OTHER_CAUSES = [
+    ("DiskIsReadOnly", {'node_filesystem_emergency_ro{machine="a", mountpoint="/"}': 1}),
     ("NoMesosLeader", {'registrar_state_store_ms{machine="a"}': None}),
     ("AgentIsNotRegistered", {'slave_registered{machine="b"}': 1}),
     ("CertificateExpiresSoon", {'certificate_expiry_seconds{machine="b"}': DAY}),
@@ -126,6 +128,7 @@ def test_each_alert_fires_for_its_cause_alone(promtool, tmp_path):
     cases = [
         case(HEALTHY, []),
         case({}, []),
+        case({'certificate_expired{machine="a"}': 1}, ["CertificateHasExpired", "DaemonDoesNotAnswer"]),
         *(case({**HEALTHY, **wrong}, [alert]) for alert, wrong in [*WRONG.items(), *OTHER_CAUSES]),
     ]
     (tmp_path / "cases.yml").write_text(yaml.safe_dump({"rule_files": [str(RULES)], "tests": cases}))

@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import base64
+import datetime
 import json
 import shutil
 import socketserver
@@ -20,6 +21,7 @@ from typing import ClassVar
 import pytest
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security.certificates import certificates
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets
+from outages.certificates import sign_again
 
 ROOT = Path(__file__).parents[2]
 FILES = ("roles/cluster_monitoring/files/exporter.py", "plugins/module_utils/_look/fetch.py")
@@ -161,11 +163,9 @@ def test_zookeeper_without_mntr_tells_the_most_important_figures(ask, monkeypatc
     assert (alone[0], "has no quorum" in alone[1][0]) == (502, True)
 
 
-def test_a_daemon_with_tls_tells_when_its_certificate_expires(ask, place):
-    store = Secrets(str(place))
-    store.certificate("daemon", ["127.0.0.1"])
+def ask_daemon_with_tls(ask, place, name):
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    context.load_cert_chain(place / "daemon.crt", place / "daemon.key")
+    context.load_cert_chain(place / f"{name}.crt", place / f"{name}.key")
     kept = {path: path.read_text() for path in (place / "credentials.json", place / "targets.json")}
     with ThreadingHTTPServer(("127.0.0.1", 0), Daemon) as server:
         server.socket = context.wrap_socket(server.socket, server_side=True)
@@ -174,11 +174,24 @@ def test_a_daemon_with_tls_tells_when_its_certificate_expires(ask, place):
         try:
             (place / "credentials.json").write_text(json.dumps({"logins": [], "authority": str(place / "ca.crt")}))
             (place / "targets.json").write_text(json.dumps([{"labels": {"__param_target": url}}]))
-            figures = {name: float(value) for name, value in map(str.split, ask(url)[1])}
+            return {metric: float(value) for metric, value in map(str.split, ask(url)[1])}
         finally:
             server.shutdown()
             for path, text in kept.items():
                 path.write_text(text)
+
+
+def test_an_expired_certificate_is_reported_and_gets_no_request(ask, place):
+    Secrets(str(place)).certificate("expired", ["127.0.0.1"])
+    yesterday = datetime.datetime.now(datetime.timezone.utc) - datetime.timedelta(days=1)
+    (place / "expired.crt").write_bytes(sign_again(place / "expired.crt", yesterday))
+    Daemon.logins.clear()
+    assert (ask_daemon_with_tls(ask, place, "expired"), Daemon.logins) == ({"certificate_expired": 1}, [])
+
+
+def test_a_daemon_with_tls_tells_when_its_certificate_expires(ask, place):
+    Secrets(str(place)).certificate("daemon", ["127.0.0.1"])
+    figures = ask_daemon_with_tls(ask, place, "daemon")
     own, authority = (certificates((place / name).read_bytes())[0] for name in ("daemon.crt", "ca.crt"))
     assert figures["certificate_expiry_seconds"] == own.not_valid_after_utc.timestamp()
     assert figures["certificate_lifetime_seconds"] == 730 * 86400

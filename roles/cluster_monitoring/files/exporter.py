@@ -18,6 +18,7 @@ import socket
 import ssl
 import sys
 import time
+import urllib.error
 import urllib.request
 from collections.abc import Iterator
 from http.client import HTTPException
@@ -33,6 +34,7 @@ from prometheus_client.core import UntypedMetricFamily
 
 TIMEOUT = 8  # seconds; Prometheus waits for ten
 CERTIFICATE_PERIOD = 300  # seconds between two readings of a daemon's certificate
+EXPIRED = 10  # OpenSSL's X509_V_ERR_CERT_HAS_EXPIRED
 # What ZooKeeper tells without leave, in its words, and how mntr calls it.
 SRVR = {
     "Latency min/avg/max": ("zk_min_latency", "zk_avg_latency", "zk_max_latency"),
@@ -103,7 +105,12 @@ def page(url: str, known: bool) -> dict[str, object]:
         # An observer speaks plainly on its own machine only.
         login = {**fetch.credentials(), "plain_ports": [port] if parts.scheme == "http" else []}
         path = f"{parts.path or '/'}{'?' if parts.query else ''}{parts.query}"
-        status, body = fetch.fetch(parts.hostname or "", port, path, TIMEOUT, known=login)
+        try:
+            status, body = fetch.fetch(parts.hostname or "", port, path, TIMEOUT, known=login)
+        except urllib.error.URLError as error:
+            if getattr(error.reason, "verify_code", None) != EXPIRED:
+                raise
+            return {"certificate_expired": 1}  # no rule can read the reason of a failed scrape
     else:
         with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url, timeout=TIMEOUT) as answer:
             status, body = answer.status, answer.read()
