@@ -9,7 +9,7 @@ parts=(layouts embedded exoscale hosts partial roles sources default secured gro
 [ "$#" -gt 0 ] || { printf '%s\n' "${parts[@]}"; exit; }
 part=$1
 [[ " ${parts[*]} " = *" $part "* ]] || { echo "long-$part: there is no such part. The parts are: ${parts[*]}" >&2; exit 2; }
-outages=(env PYTHONPATH=tests:tests/support python -m outages)
+outages=(env PYTHONPATH=collections:tests:tests/support python -m outages)
 if [ "$part" = outages ] && [ -n "${ROUNDS:-}" ]; then # single rounds are not recorded
   read -ra rounds <<<"$ROUNDS"
   exec "${outages[@]}" "${rounds[@]}"

@@ -8,13 +8,16 @@ import hashlib
 import os
 import sys
 import time
+import traceback
+from collections.abc import Iterator
 from pathlib import Path
 
 from scenario import ROOT, Scenario
 
 from outages import machines, settings, truth, workload
-from outages.cluster import UNITS, Cluster, Failed, require, wait_until_right
-from outages.draw import MACHINES, SEEDS, Story, draw_story, read_story
+from outages.cluster import UNITS, Cluster, require, wait_until_right
+from outages.draw import MACHINES, REFUSED_RELOAD, SEEDS, Story, draw_story, read_story
+from outages.progress import Progress, describe_tree
 from outages.rounds import Round, find_problem
 
 LOGS = ROOT / ".cache/outages"
@@ -59,18 +62,52 @@ def save_journals(cluster: Cluster, since: float) -> None:
 
 
 def play_round(cluster: Cluster, story: Story) -> bool:
-    cluster.log = LOGS / f"{story.seed or str(story).replace(' ', ',')}.log"
+    cluster.log = LOGS / f"{story.name}.log"
     cluster.log.write_text(f"{story}\n")
     print(f"== {story.seed or 'named'}: {story}{' (upstream)' if story.upstream else ''}", flush=True)
-    prepare(cluster, story)
     began = time.time()
-    findings = Round(cluster, story).play()
+    try:
+        prepare(cluster, story)
+        findings = Round(cluster, story).play()
+    except Exception:  # one round must not end a run of hours
+        findings = [traceback.format_exc()]
     for finding in findings:
         print(f"- {finding}")
     print(f"{'FAILED' if findings else 'passed'} after {time.time() - began:.0f} s: {cluster.log}", flush=True)
-    if findings:
+    if findings and cluster.scenario.state.exists():
         save_journals(cluster, began)
     return not findings
+
+
+def play_rounds(cluster: Cluster, stories: list[Story], keep: bool) -> Iterator[Story]:
+    """Yield each round that has passed."""
+    try:
+        for story in stories:
+            if play_round(cluster, story):
+                yield story
+            elif keep:
+                break
+            else:
+                machines.destroy(cluster)  # so that the next round does not inherit the failure
+    finally:
+        if not keep:
+            machines.destroy(cluster)
+
+
+def continue_all(cluster: Cluster, stories: list[Story], keep: bool) -> int:
+    """Run the rounds that have not passed on this tree, and return how many have passed now."""
+    tree = describe_tree(ROOT) + describe_upstream()["aurora_scheduler_archive_checksum"]
+    progress = Progress(LOGS / "progress", tree)
+    if earlier := progress.list_passed():
+        print(f"{len(earlier)} rounds have passed on this tree. To repeat them, remove {progress.file}", flush=True)
+    if cluster.scenario.state.exists():
+        machines.destroy(cluster)  # a killed run leaves its faults
+    for story in play_rounds(cluster, [story for story in stories if story.name not in earlier], keep):
+        progress.add(story.name)
+    passed = len(progress.list_passed())
+    if passed == len(stories):
+        progress.file.unlink()
+    return passed
 
 
 def read_arguments() -> tuple[argparse.Namespace, list[Story]]:
@@ -82,7 +119,7 @@ def read_arguments() -> tuple[argparse.Namespace, list[Story]]:
     parser.add_argument("--destroy", action="store_true", help="only remove the machines and their disks")
     arguments = parser.parse_args()
     try:
-        words = arguments.rounds or map(str, SEEDS)
+        words = arguments.rounds or [*map(str, SEEDS), REFUSED_RELOAD]
         stories = [
             draw_story(int(word)) if word.isdecimal() else read_story(word, arguments.upstream) for word in words
         ]
@@ -91,13 +128,14 @@ def read_arguments() -> tuple[argparse.Namespace, list[Story]]:
     needs_archive = any(story.upstream for story in stories) and not (arguments.list or arguments.destroy)
     if needs_archive and not os.path.isfile(os.environ.get("AURORA", "")):
         parser.error("these rounds need the upstream scheduler: make long-outages AURORA=/path/to/archive.tar")
-    return arguments, sorted(stories, key=lambda story: story.upstream)
+    # A round that begins on empty machines leaves the cluster for the next rounds.
+    return arguments, sorted(stories, key=lambda story: (story.upstream, not story.begins_empty))
 
 
 def main() -> int:
     arguments, stories = read_arguments()
     if arguments.list:
-        print("\n".join(f"{story.seed}: {story}" for story in stories))
+        print("\n".join(f"{story.seed or 'named'}: {story}" for story in stories))
         return 0
     LOGS.mkdir(parents=True, exist_ok=True)
     scenario = Scenario("outages", Path(__file__).with_name("inventory.yml"), LOGS / "settings.json")
@@ -106,20 +144,10 @@ def main() -> int:
     if arguments.destroy:
         machines.destroy(cluster)
         return 0
-    passed = 0
-    try:
-        for story in stories:
-            if play_round(cluster, story):
-                passed += 1
-            elif arguments.keep:
-                break
-            else:
-                machines.destroy(cluster)  # so that the next round does not inherit the failure
-    except Failed as error:
-        print(f"The round could not begin, see {cluster.log}: {error}")
-    finally:
-        if not arguments.keep:
-            machines.destroy(cluster)
+    if arguments.rounds:
+        passed = len(list(play_rounds(cluster, stories, arguments.keep)))
+    else:
+        passed = continue_all(cluster, stories, arguments.keep)
     print(f"{passed} of {len(stories)} rounds passed")
     return 0 if passed == len(stories) else 1
 

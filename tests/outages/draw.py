@@ -12,6 +12,10 @@ from outages.faults import KINDS
 
 SEEDS = range(1, 41)
 OPERATIONS = ("none", "site", "restart", "backup", "drain")
+FAULTS = [kind for kind in KINDS if kind != "paused"]
+# What no seed draws. The whole test runs this round too.
+REFUSED_RELOAD = "killed:mesos_slave:node3 bad-reload"
+ALL_OPERATIONS = (*OPERATIONS, "bad-reload")
 MACHINES, RANKS = ("node1", "node2", "node3"), ("leader", "follower")
 
 
@@ -38,6 +42,10 @@ class Story:
         return " ".join(str(step) for step in (*self.faults, self.operation))
 
     @property
+    def name(self) -> str:
+        return str(self.seed or self).replace(" ", ",")
+
+    @property
     def begins_empty(self) -> bool:
         return self.faults[0].kind == "killed-first-run"
 
@@ -48,7 +56,7 @@ def sort_faults(faults: Iterable[Step]) -> tuple[Step, ...]:
 
 def list_daemons(kind: str, upstream: bool) -> list[str]:
     """Return the daemons that a fault or an operation can aim at. An empty name stands for no single daemon."""
-    if kind in OPERATIONS:
+    if kind in ALL_OPERATIONS:
         return list(UNITS) if kind in ("site", "restart") else [""]
     daemons = list(KINDS[kind].daemons) or [""]
     if KINDS[kind].destroys and not upstream:  # the embedded scheduler's state is in ZooKeeper
@@ -66,10 +74,10 @@ def draw_step(kind: str, upstream: bool, chance: random.Random) -> Step:
 def draw_story(seed: int) -> Story:
     """The first fault and the operation take turns, so that few seeds cover all kinds. Each fourth seed is upstream's."""
     chance, upstream = random.Random(seed), seed % 4 == 0
-    first = list(KINDS)[(seed - 1) % len(KINDS)]
+    first = FAULTS[(seed - 1) % len(FAULTS)]
     kinds = [first]
     if first != "killed-first-run" and chance.random() < 0.5:
-        others = [kind for kind in KINDS if kind not in (first, "killed-first-run")]
+        others = [kind for kind in FAULTS if kind not in (first, "killed-first-run")]
         kinds.append(chance.choice([kind for kind in others if not (KINDS[kind].destroys and KINDS[first].destroys)]))
     faults = sort_faults(draw_step(kind, upstream, chance) for kind in kinds)
     return Story(faults, draw_step(OPERATIONS[(seed - 1) % len(OPERATIONS)], upstream, chance), seed, upstream)
@@ -77,8 +85,8 @@ def draw_story(seed: int) -> Story:
 
 def read_step(text: str, upstream: bool) -> Step:
     kind, *words = text.split(":")
-    if kind not in (*KINDS, *OPERATIONS):
-        raise ValueError(f"{text}: the faults are {', '.join(KINDS)}. The operations are {', '.join(OPERATIONS)}")
+    if kind not in (*KINDS, *ALL_OPERATIONS):
+        raise ValueError(f"{text}: the faults are {', '.join(KINDS)}. The operations are {', '.join(ALL_OPERATIONS)}")
     daemon = words.pop(0) if words and words[0] in UNITS else ""
     if daemon not in (daemons := list_daemons(kind, upstream)):
         raise ValueError(f"{text}: {kind} takes {' or '.join(name or 'no daemon' for name in daemons)}")
@@ -91,7 +99,7 @@ def read_step(text: str, upstream: bool) -> Step:
 def read_story(text: str, upstream: bool = False) -> Story:
     steps = [read_step(word, upstream) for word in text.replace(",", " ").split()]
     faults = sort_faults(step for step in steps if step.kind in KINDS)
-    operations = [step for step in steps if step.kind in OPERATIONS] or [Step("none")]
+    operations = [step for step in steps if step.kind in ALL_OPERATIONS] or [Step("none")]
     if not faults or len(operations) > 1:
         raise ValueError(f"{text}: a round needs a fault, and has at most one operation")
     return Story(faults, operations[0], upstream=upstream)

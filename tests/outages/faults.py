@@ -4,12 +4,15 @@
 from __future__ import annotations
 
 import random
+import shlex
 from dataclasses import dataclass
 from typing import ClassVar
 
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import drill
+
 from outages import machines, settings
 from outages.certificates import expire_certificates
-from outages.cluster import ENSEMBLES, UNITS, Cluster
+from outages.cluster import ENSEMBLES, LONGEST_RUN, UNITS, Cluster
 from outages.machines import DISK
 
 STATE = {
@@ -23,6 +26,7 @@ TITLES = {
     "aurora_scheduler": "the Aurora scheduler",
     "mesos_slave": "the Mesos agent",
 }
+STEPS = ("Write the configuration and systemd units for", "Enable and start")
 
 
 @dataclass
@@ -38,6 +42,11 @@ class Fault:
     lasts: ClassVar[bool] = True  # whether the cluster cannot be healthy until somebody acts
     isolates: ClassVar[bool] = False  # whether the machine takes no part in the cluster
     destroys: ClassVar[bool] = False  # two such faults could destroy the last copy of the state
+
+    @property
+    def is_outside(self) -> bool:
+        """Whether the test ends the cause. No run of the collection can."""
+        return type(self).end is not Fault.end
 
     def list_machines(self) -> list[str]:
         """Return the machines at fault."""
@@ -58,7 +67,8 @@ class Fault:
 
     def send_signal(self, name: str) -> None:
         """Signal the daemon, unless the round's other fault has ended it."""
-        self.run(f"pid=$(systemctl show --value -p MainPID {UNITS[self.daemon]}); [ $pid = 0 ] || kill -{name} $pid")
+        unit = UNITS[self.daemon]
+        self.run(f"{shlex.join(drill.signal_daemon(unit, name))} || ! systemctl is-active {unit}")
 
     def list_peers(self) -> list[str]:
         return [name for name in self.cluster.machines if name != self.machine]
@@ -74,12 +84,11 @@ class KilledRun(Fault):
         return []
 
     def begin(self) -> None:
-        self.kill_site(turn=self.chance.randint(1, 3))
+        self.kill_site(self.chance.randint(1, 3), self.chance.choice(STEPS), self.chance.uniform(0, 3))
 
-    def kill_site(self, turn: int) -> None:
+    def kill_site(self, turn: int, step: str, pause: float) -> None:
         settings.change_setting(self.cluster, self.daemon)
-        step = self.chance.choice(["Write the configuration and systemd units for", "Enable and start"])
-        task, pause = f"{step} {TITLES[self.daemon]}", self.chance.uniform(0, 3)
+        task = f"{step} {TITLES[self.daemon]}"
         self.cluster.note(f"site is killed {pause:.1f} s after turn {turn} of: {task}")
         self.cluster.scenario.cut(task, "aurora.cluster.site", times=turn, pause=pause)
 
@@ -88,16 +97,20 @@ class KilledFirstRun(KilledRun):
     """It begins on new machines."""
 
     causes, lasts = ("unfinished", "is not installed", "is stopped"), True
+    daemons = ("zookeeper", "aurora_scheduler", "mesos_slave", "mesos_master")
 
     def list_harmed(self, daemon: str) -> list[str]:
         return self.cluster.machines
 
     def begin(self) -> None:
-        self.kill_site(turn=1)
+        if self.daemon == "aurora_scheduler":  # the schedulers start, and their znode gets no ACL for the executors
+            self.kill_site(1, "Wait until", 0)
+        else:
+            self.kill_site(1, self.chance.choice(STEPS), self.chance.uniform(0, 3))
 
 
 class Expired(Fault):
-    causes, alerts = ("expired",), "Certificate|DoesNotAnswer"
+    causes, alerts = ("expired",), "CertificateHasExpired"
 
     def list_machines(self) -> list[str]:
         return self.cluster.machines
@@ -146,7 +159,7 @@ class Stopped(Fault):
 
 
 class FullDisk(Fault):
-    causes, alerts = ("disk is full",), "Disk"
+    causes, alerts = ("disk is full",), "DiskIsFull"
 
     def begin(self) -> None:
         # The writer goes on, so that it also takes the space that a daemon frees.
@@ -159,7 +172,7 @@ class FullDisk(Fault):
 
 
 class ReadOnlyDisk(Fault):
-    causes = ("read-only",)
+    causes, alerts = ("read-only",), "DiskIsReadOnly"
 
     def begin(self) -> None:
         machines.break_disk(self.cluster, self.machine)
@@ -171,20 +184,16 @@ class ReadOnlyDisk(Fault):
 
 
 class CutOff(Fault):
-    """Packets between the machine and its peers go to a hardware address that nobody has. The controller reaches all."""
+    """As in a drill, the machine drops all packets from and to its peers. The controller reaches all."""
 
     causes, isolates = ("cannot reach",), True
 
-    def run_on_both_ends(self, script: str) -> None:
-        for peer in self.list_peers():
-            for here, there in ((self.machine, peer), (peer, self.machine)):
-                self.cluster.run_on(here, script.format(self.cluster.scenario.addresses[there]))
-
     def begin(self) -> None:
-        self.run_on_both_ends("ip neighbour replace {} dev host0 lladdr 02:00:00:00:00:01 nud permanent")
+        self.run("command -v nft || apt-get install --yes --no-install-recommends nftables")
+        self.run(shlex.join(drill.cut_off(self.list_peers(), lasts=3 * LONGEST_RUN)))
 
     def end(self) -> None:
-        self.run_on_both_ends("ip neighbour flush to {} dev host0 nud permanent")
+        self.run(f"! systemctl is-active {drill.UNIT} || systemctl stop {drill.UNIT}")  # a reboot has ended it too
 
 
 class Killed(Fault):
@@ -202,6 +211,10 @@ class Frozen(Fault):
 
     def begin(self) -> None:
         self.send_signal("STOP")
+
+
+class Paused(Frozen):
+    """The daemon thaws by itself, so the round needs no run of site. No seed draws it."""
 
     def end(self) -> None:
         self.send_signal("CONT")
@@ -238,6 +251,7 @@ KINDS: dict[str, type[Fault]] = {
     "cut-off": CutOff,
     "killed": Killed,
     "frozen": Frozen,
+    "paused": Paused,
     "emptied": Emptied,
     "power-cut": PowerCut,
 }

@@ -3,11 +3,12 @@
 
 from __future__ import annotations
 
+import shlex
 import tarfile
 import tempfile
 from pathlib import Path
 
-from outages import settings, workload
+from outages import settings, truth, workload
 from outages.cluster import UNITS, Cluster, Outcome, wait_until_right
 from outages.draw import Step
 
@@ -47,4 +48,23 @@ def run_drain(cluster: Cluster, step: Step) -> tuple[Outcome, str]:
     return outcome, wait_until_right(find_tasks, 0 if outcome.status else 30)
 
 
-RUN = {"site": run_site, "restart": run_restart, "backup": run_backup, "drain": run_drain}
+def run_bad_reload(cluster: Cluster, _step: Step) -> tuple[Outcome, str]:
+    """HAProxy accepts the line, and then does not listen. The operation succeeds if the run fails and goes back."""
+
+    def read_settings() -> list[str]:
+        return [cluster.run_on(name, "cat /etc/cluster-balancer/haproxy.cfg") for name in cluster.balancers]
+
+    before, lines = read_settings(), {"cluster_balancer_frontend_lines": ["disabled"]}
+    outcome = cluster.run(
+        shlex.join(cluster.scenario.command(("aurora.cluster.site", "--tags=cluster_balancer"), lines))
+    )
+    problems = [truth.find_route_problem(cluster, name) for name in cluster.balancers]
+    if read_settings() != before:
+        problems.append("the bad settings have stayed")
+    for words in ("does not listen on port 80", "was restored, and the load balancer runs with it"):
+        if not outcome.status or words not in outcome.said:
+            problems.append(f"the run did not fail with `{words}`")
+    return Outcome(0, outcome.said), "; ".join(filter(None, problems))
+
+
+RUN = {"site": run_site, "restart": run_restart, "backup": run_backup, "drain": run_drain, "bad-reload": run_bad_reload}

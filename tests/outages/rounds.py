@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from outages import operations, settings, truth, workload
 from outages.cluster import ENSEMBLES, PATIENCE, Cluster, Failed, Outcome, require, wait_until_right
 from outages.draw import RANKS, Step, Story
-from outages.faults import KINDS, Emptied, Expired, Fault, PowerCut
+from outages.faults import KINDS, Emptied, Expired, Fault, Killed, KilledRun, PowerCut
 from outages.verdicts import Verdict, find_wrong_blame, names_cause, read_verdict
 from outages.watch import MAJORITY, Watch, watch
 
@@ -35,6 +35,8 @@ class Round:
         self.faults: list[Fault] = []
         self.active: list[Fault] = []
         self.began = time.monotonic()
+        self.asked = time.time()  # when the last status began
+        self.ran_site = False  # whether the last command that could change something was a site that succeeded
         self.findings: list[str] = []
         self.verdict: Verdict | None = None  # the last one, unless something has changed since
         self.old_alerts = {alert["activeAt"] for alert in truth.list_alerts(cluster, cluster.monitors)}
@@ -47,8 +49,12 @@ class Round:
                 self.begin_faults()
                 self.check_quorums("after the faults")
                 self.check_status()
-                self.check_alerts()
-                self.operate()
+                if self.may_mend():
+                    self.check_alerts()
+                    self.operate()
+                else:  # the alerts' minutes pass meanwhile
+                    self.operate()
+                    self.check_alerts()
             finally:
                 self.end_faults()
             self.heal()
@@ -56,6 +62,10 @@ class Round:
         except Failed as error:
             self.report(str(error))
         return self.findings
+
+    def may_mend(self) -> bool:
+        """Tell whether the operation can end a fault."""
+        return self.story.operation.kind in ("site", "restart") and not all(fault.is_outside for fault in self.faults)
 
     def report(self, problem: str, when: str = "") -> None:
         if problem:
@@ -88,6 +98,8 @@ class Round:
 
     def list_sound(self, daemon: str) -> list[str]:
         harmed = {machine for fault in self.faults for machine in fault.list_harmed(daemon)}
+        if self.has_expired():  # a killed daemon cannot connect again
+            harmed |= {fault.machine for fault in self.faults if isinstance(fault, Killed) and fault.daemon == daemon}
         return [machine for machine in self.cluster.machines if machine not in harmed]
 
     def list_reachable(self) -> list[str]:
@@ -120,6 +132,7 @@ class Round:
         self.report(problem, when)
 
     def ask_status(self) -> Verdict:
+        self.asked = time.time()
         self.verdict = read_verdict(self.cluster.try_play("status"))
         return self.verdict
 
@@ -186,9 +199,13 @@ class Round:
         step = dataclasses.replace(self.story.operation, place=self.drained)
         if step.kind == "none":
             return
-        self.verdict = None
         with self.count_losses(f"during {step}") as seen:
             outcome, missing = operations.RUN[step.kind](self.cluster, step)
+        self.ran_site = step.kind == "site" and not outcome.status
+        # The advice still holds after a refusal, a backup or a drain. "Healthy" is always asked again.
+        is_untouched = step.kind in ("backup", "drain") or "Nothing has been changed" in outcome.said
+        if not (is_untouched and self.verdict and self.verdict.commands):
+            self.verdict = None
         self.check_stops(seen, outcome, f"during {step}", recovers=self.has_expired())
         if not outcome.status:
             self.report(missing, f"{step} reports success")
@@ -199,8 +216,11 @@ class Round:
     def heal(self) -> None:
         """Run what `status` prints, at most one command for each fault, until it says healthy."""
         commands_left, deadline = len(self.faults), time.monotonic() + PATIENCE
-        if any(type(fault).end is not Fault.end for fault in self.faults):
-            self.find_daemon_problem(4 * SETTLING)  # the time to heal by itself
+        if any(fault.is_outside for fault in self.faults):
+            broken = [fault.machine for fault in self.faults if fault.lasts and not fault.is_outside]
+            wait_until_right(
+                lambda: truth.find_daemon_problem(self.cluster, broken), 4 * SETTLING
+            )  # it heals by itself
             self.verdict = None
         while not (verdict := self.verdict or self.ask_status()).healthy:
             self.verdict = None
@@ -211,21 +231,24 @@ class Round:
                 given = len(self.faults) - commands_left
                 raise Failed(f"the cluster does not heal, after {given} printed commands: {verdict.problems}")
             else:
-                time.sleep(2 * SETTLING)
+                self.find_daemon_problem(2 * SETTLING)
         if problem := self.find_daemon_problem(SETTLING):
             raise Failed(f"status says healthy, but {problem}")
+        if self.ran_site and not verdict.is_settled and any(isinstance(f, (KilledRun, Emptied)) for f in self.faults):
+            self.report("site has succeeded, but a second run would change something")
 
     def run_advice(self, command: str, is_last: bool) -> None:
         when = f"during `{command}`"
         with self.count_losses(when) as seen:
             outcome = self.cluster.run(command)
+        self.ran_site = "aurora.cluster.site" in command and not outcome.status
         self.check_stops(seen, outcome, when, recovers=self.has_expired() or "aurora_cluster_confirm" in command)
         # The command for the first of two faults may end by naming the second.
         if outcome.status and (is_last or not names_cause(outcome, self.faults)):
             self.report(f"it failed: {outcome.said[-600:]}", when)
 
     def check_end(self) -> None:
-        cluster, healed = self.cluster, time.time()
+        cluster, healed = self.cluster, self.asked
         if self.drained:
             cluster.play("undrain", machines=self.drained)
         if self.story.begins_empty:
@@ -233,7 +256,8 @@ class Round:
         # One member always keeps all jobs, so not even a confirmed recovery may lose one.
         if lost := workload.find_lost_jobs(cluster):
             raise Failed(f"jobs were lost: {lost}")
-        self.report(workload.try_new_task(cluster, self.faults[-1].machine), "status says healthy")
+        for machine in {self.faults[-1].machine, self.drained} - {""}:
+            self.report(workload.try_new_task(cluster, machine), "status says healthy")
         for step in (*self.story.faults, self.story.operation):
             if step.kind in ("site", "killed-run") and settings.find_old_setting(
                 cluster, step.daemon, cluster.machines

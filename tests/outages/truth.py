@@ -10,7 +10,7 @@ import json
 import re
 import socket
 import ssl
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 
 from outages.cluster import ENSEMBLES, Cluster
 
@@ -77,17 +77,18 @@ def find_ensemble_problem(cluster: Cluster, ensemble: str, machines: Iterable[st
     return "" if working.count("leader") == 1 and len(working) >= needed else f"{ensemble} is {modes}"
 
 
-def find_daemon_problem(cluster: Cluster) -> str:
-    """Return why not all members and agents work."""
+def find_daemon_problem(cluster: Cluster, excused: Collection[str] = ()) -> str:
+    """Return why not all members and agents work, apart from those on the excused machines. An agent may be drained."""
+    needed = [machine for machine in cluster.machines if machine not in excused]
     for ensemble in ENSEMBLES:
-        if problem := find_ensemble_problem(cluster, ensemble, cluster.machines, len(cluster.machines)):
+        if problem := find_ensemble_problem(cluster, ensemble, cluster.machines, len(needed)):
             return problem
     try:
         agents = json.loads(fetch(cluster, find_leader(cluster, "mesos_master"), 5050, "/slaves")[1])["slaves"]
     except (*NO_ANSWER, KeyError) as error:
         return f"no master lists the agents: {error!r}"
-    active = sorted(agent["hostname"] for agent in agents if agent["active"])
-    return "" if active == sorted(cluster.machines) else f"the active agents are {active}"
+    active = sorted(agent["hostname"] for agent in agents if agent["active"] or agent.get("deactivated"))
+    return "" if set(needed) <= set(active) else f"the active agents are {active}"
 
 
 def find_route_problem(cluster: Cluster, balancer: str) -> str:

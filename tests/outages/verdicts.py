@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import itertools
 import re
 from dataclasses import dataclass
 
@@ -15,7 +16,8 @@ SYNONYMS = {
     "disk is full": "no space left|has only [0-9]+ mib free",
     "is stopped": "is down",
     "does not answer": "timed out",
-    "cannot reach": "timed out",
+    "is not installed": "not deployed",
+    "unreachable": "does not answer .*start the machine|failed to connect to the host",
 }
 
 
@@ -24,6 +26,7 @@ class Verdict:
     healthy: bool
     problems: list[str]
     commands: list[str]
+    is_settled: bool  # whether site has nothing left to do
 
 
 def read_verdict(outcome: Outcome) -> Verdict:
@@ -32,7 +35,8 @@ def read_verdict(outcome: Outcome) -> Verdict:
     healthy = head[1] == "healthy"
     if healthy != (outcome.status == 0):
         raise Failed(f"status says {head[1]} and ends with {outcome.status}")
-    return Verdict(healthy, re.findall(r"^- (.*)", head[2], re.MULTILINE), re.findall(r"Run: (.*)", head[3] or ""))
+    problems, commands = re.findall(r"^- (.*)", head[2], re.MULTILINE), re.findall(r"Run: (.*)", head[3] or "")
+    return Verdict(healthy, problems, commands, "site would make no changes" in outcome.said)
 
 
 def find_wrong_blame(verdict: Verdict, faults: list[Fault], machines: list[str]) -> str:
@@ -57,9 +61,8 @@ def find_wrong_blame(verdict: Verdict, faults: list[Fault], machines: list[str])
 
 
 def names_cause(outcome: Outcome, faults: list[Fault]) -> bool:
-    """Tell whether a run that stopped has named a machine at fault and its cause."""
-    said = outcome.said.lower()
-    for fault in faults:
+    """Tell whether a run that stopped has named a machine at fault and its cause, in one line."""
+    for said, fault in itertools.product(outcome.said.lower().splitlines(), faults):
         has_cause = any(cause in said or re.search(SYNONYMS.get(cause, cause), said) for cause in fault.causes)
         if has_cause and any(machine.lower() in said for machine in fault.list_machines()):
             return True

@@ -131,8 +131,9 @@ def test_a_member_without_its_log_copies_that_of_a_quorum_and_of_no_fewer():
         refused = THREE.play("playbooks/aurora_scheduler.yml")
         assert refused.status != 0
         assert set(refused.changed.values()) == {0}
-        emptied = f"aurora_scheduler on {first}, {second}: no local state"
-        assert f"{emptied}. Of one, two, three, only {leading} has state, but a new member must" in refused.words
+        emptied = f"aurora_scheduler on {first}, {second}: no quorum holds the cluster's data"
+        assert f"{emptied}: {first} has lost its state, {second} has lost its state" in refused.words
+        assert f"restore_from={leading}" in refused.words
         THREE.machine(second).check_output(restore)
         run = THREE.play("playbooks/aurora_scheduler.yml")
         assert run.status == 0, run.said

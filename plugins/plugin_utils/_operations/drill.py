@@ -30,22 +30,27 @@ DRILLS = {
     "reboot": ("All machines reboot", "boot time", "mesos_master"),
 }
 TABLE = "inet aurora_cluster_drill"
+UNIT = "aurora-cluster-drill"
 
 
-def for_a_while(begin: str, end: str, meanwhile: str = "") -> list[str]:
+def for_a_while(begin: str, end: str, meanwhile: str = "", lasts: int = LASTS) -> list[str]:
     """Return a command that leaves a unit behind. Its end undoes the failure: when its time is up, when it is stopped or killed, or if it never began.
 
     The commands must do without single quotes. systemd replaces variables; a doubled dollar sign stands for itself.
     """
     return [
-        *("systemd-run", "--quiet", "--collect", "--unit=aurora-cluster-drill"),
+        *("systemd-run", "--quiet", "--collect", f"--unit={UNIT}"),
         "--property=ExecStartPre=/bin/sh -c '" + begin.replace("$", "$$") + "'",
         f"--property=ExecStopPost=/bin/sh -c '{end}'",
-        *("/bin/sh", "-c", f"{meanwhile}exec sleep {LASTS}"),
+        *("/bin/sh", "-c", f"{meanwhile}exec sleep {lasts}"),
     ]
 
 
-def cut_off(peers: list[str]) -> list[str]:
+def signal_daemon(unit: str, signal: str) -> list[str]:
+    return ["systemctl", "kill", "--kill-who=main", f"--signal={signal}", unit]
+
+
+def cut_off(peers: list[str], lasts: int = LASTS) -> list[str]:
     """Drop all packets from and to the peers, whose addresses the machine itself knows best."""
     hook = "{ type filter hook %s priority -10; }"
     begin = (
@@ -54,7 +59,7 @@ def cut_off(peers: list[str]) -> list[str]:
         "case $address in *:*) family=ip6;; *) family=ip;; esac; "
         f'nft "add rule {TABLE} input $family saddr $address drop; add rule {TABLE} output $family daddr $address drop" || exit 1; done'
     )
-    return for_a_while(begin, f"nft delete table {TABLE}")
+    return for_a_while(begin, f"nft delete table {TABLE}", lasts=lasts)
 
 
 def fill(directory: str) -> list[str]:
@@ -114,7 +119,7 @@ def drill(name: str, state: Mapping, groups: Mapping, hostvars: Mapping) -> dict
         row = (title, *"-----", f"skipped: {why}")
         return {"title": title, "hosts": [], "observer": observer, "row": row, "problems": []}
     if not command:
-        command = ["systemctl", "kill", "--kill-who=main", "--signal=KILL", unit]
+        command = signal_daemon(unit, "KILL")
     return {
         "name": name,
         "title": title,

@@ -3,17 +3,20 @@
 
 from __future__ import annotations
 
+import subprocess
+
 import pytest
 from outages.cluster import Failed, Outcome
 from outages.draw import MACHINES, OPERATIONS, SEEDS, draw_story, read_story
 from outages.faults import KINDS
-from outages.verdicts import find_wrong_blame, read_verdict
+from outages.progress import Progress, describe_tree
+from outages.verdicts import find_wrong_blame, names_cause, read_verdict
 
 
 def test_the_seeds_cover_all_kinds():
     stories = [draw_story(seed) for seed in SEEDS]
     assert (len(stories), sum(story.upstream for story in stories)) == (40, 10)
-    assert {fault.kind for story in stories for fault in story.faults} == {*KINDS}
+    assert {fault.kind for story in stories for fault in story.faults} == {*KINDS} - {"paused"}
     assert {story.operation.kind for story in stories} == {*OPERATIONS}
 
 
@@ -51,3 +54,21 @@ def test_only_the_right_machine_and_cause_pass(lines, is_right):
 def test_the_exit_code_must_agree_with_the_verdict():
     with pytest.raises(Failed, match="ends with 0"):
         read_verdict(Outcome(0, "example is unhealthy:\n- node1: unreachable\n"))
+
+
+def test_a_run_that_stops_must_name_machine_and_cause_together():
+    faults = [KINDS["stopped"](None, "zookeeper", "node2", None)]
+    assert names_cause(Outcome(2, "- node2: zookeeper is stopped"), faults)
+    assert not names_cause(Outcome(2, "Query node1, node2\n- node1: zookeeper is stopped"), faults)
+
+
+def test_a_passed_round_counts_only_for_the_same_files(tmp_path):
+    def read_progress():
+        return Progress(tmp_path / ".git/progress", describe_tree(tmp_path))
+
+    subprocess.run(["git", "init", "--quiet", tmp_path], check=True)
+    (tmp_path / "site.yml").write_text("old")
+    read_progress().add("7")
+    assert read_progress().list_passed() == {"7"}
+    (tmp_path / "site.yml").write_text("new")
+    assert read_progress().list_passed() == set()
