@@ -32,8 +32,8 @@
       vars:
         _run_refusals:
           - >-
-            {{ __leaderless | join(', ') }}: no unique leader found, and only the leader is guaranteed to have the complete state. Start the members with
-            aurora.cluster.site first.
+            {{ __leaderless | join(', ') }}: no unique leader found, and only the leader is guaranteed to have the complete state.
+            {{ (hostvars | aurora.cluster._describe_faults(groups)) or 'Start the members with aurora.cluster.site first.' }}
       when: __leaderless | length > 0
 
     # Its mode is for the backup alone: others may use the directory above it, or one that is made on the way there.

@@ -129,6 +129,14 @@ def restart(unit: str) -> int:
     return start(unit)
 
 
+def reload(unit: str) -> int:
+    """A disabled frontend fails the balancer's reload, as in tests/system/test_cluster_balancer_reload.py."""
+    if unit == "cluster-balancer.service" and " disabled\n" in Path("/etc/cluster-balancer/haproxy.cfg").read_text():
+        sys.stderr.write(f"Job for {unit} failed.\n")
+        return 1
+    return run_commands(unit, "ExecReload")
+
+
 def is_active(unit: str) -> int:
     print(state(unit)["ActiveState"])
     return 0 if state(unit)["ActiveState"] == "active" else 3
@@ -143,7 +151,8 @@ VERBS = {
     "start": start,
     "stop": stop,
     "restart": restart,
-    "reload": lambda unit: run_commands(unit, "ExecReload"),
+    "reload": reload,
+    "reload-or-restart": reload,
     "enable": enable,
     "disable": disable,
     "mask": mask,

@@ -13,16 +13,25 @@
     - name: Update the member
       ansible.builtin.include_role:
         name: aurora.cluster.{{ _run_component }}
-        tasks_from: "{{ '_turn' if __reconfigured or _run_step | default('main') == 'main' else _run_step }}"
+        tasks_from: "{{ 'configure' if inventory_hostname in __aurora_cluster_plan.recovery.unstarted[_run_component] | default([]) else __member_step }}"
         rolespec_validate: false # preflight has
       vars:
+        __member_step: "{{ '_turn' if __reconfigured or _run_step | default('main') == 'main' else _run_step }}"
         __reconfigured: "{{ _run_component in __aurora_cluster_plan.recovery.reconfigured | default([]) }}"
   rescue:
+    - name: Try the connections to the ensembles
+      aurora.cluster.outage_info:
+        members: "{{ hostvars | aurora.cluster._members_to_reach(groups, inventory_hostname) }}"
+      register: __aurora_cluster_outage
+      failed_when: false # the next task fails
+      ignore_unreachable: true
+
     - name: Report the failure and how to roll back
       ansible.builtin.fail:
         msg: >-
           {{ inventory_hostname }}: failed to update {{ _run_component }}; see the error above. The remaining members were not changed.
           {%- if __row.state == 'install' %} Attempted change: {{ __row.reason }}. To roll back, revert to the old versions and run the same command.{% endif %}
+          {{ hostvars | aurora.cluster._describe_obstacles(groups, inventory_hostname) }}
       vars:
         __row: "{{ __aurora_cluster_plan.rows | selectattr('component', 'equalto', _run_component)
           | selectattr('host', 'equalto', inventory_hostname) | first }}"

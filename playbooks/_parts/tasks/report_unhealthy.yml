@@ -21,6 +21,9 @@
       {% for problem in __problems %}
       - {{ problem }}
       {% endfor %}
+      {% for obstacles in [hostvars | aurora.cluster._describe_obstacles(groups)] | select %}
+      {{ obstacles }}
+      {% endfor %}
       {% for log in __logs.results | default([]) | selectattr('msg', 'defined') %}
 
       {{ log.msg }}

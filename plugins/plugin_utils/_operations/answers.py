@@ -94,8 +94,12 @@ def list_units_to_examine(hostvars: Any, host: str) -> list[str]:
     return list_suspect_units(raw(hostvars, host), host)
 
 
-def list_members_to_reach(hostvars: Any, groups: Groups, host: str, examined: list[str]) -> dict[str, list]:
+def list_members_to_reach(
+    hostvars: Any, groups: Groups, host: str, examined: list[str] | None = None
+) -> dict[str, list]:
     """The filter _members_to_reach: return the daemons that a machine tries, its own too. Agents need not reach each other."""
+    if examined is None:
+        return {component: members(groups.get(component, []), hostvars, component) for component in ENSEMBLES}
     votes = any(host in groups.get(component, []) for component in ENSEMBLES)
     found = {}
     for component in DAEMONS:

@@ -117,7 +117,10 @@ def _judge_unit(unit: str, seen: Mapping[str, Any], answer: Mapping[str, Any] | 
 def _find_unit_faults(
     component: str, host: str, seen: Mapping[str, Any], answer: Mapping[str, Any] | None, errors: Mapping[str, Any]
 ) -> Iterator[Fault]:
-    if expired := list_expired(component, seen):
+    expired = list_expired(component, seen)
+    if component == "cluster_monitoring":  # a restore renews only the other certificates
+        expired = [path for daemon in seen.get("daemons", {}).values() for path in daemon.get("expired", [])]
+    if expired:
         end = datetime.datetime.fromtimestamp(seen["certificates"][expired[0]], datetime.timezone.utc)
         yield Fault(host, Kind.EXPIRED, f"the certificate expired on {end:%F}", component)
     queried = next(iter(COMPONENTS[component].ports.values()), "")
@@ -178,9 +181,10 @@ def find_faults(
     hosts = groups.get("aurora_cluster", [])
     examined = {host: raw(hostvars, host).get(OUTAGE, {}) for host in hosts}
     faults = [fault for host in hosts if (fault := _find_machine_fault(hostvars, groups, host))]
-    faults += find_cuts(
-        {host: said["connections"] for host, said in examined.items() if "connections" in said}, answers
-    )
+    # An empty machine does not have the names of its peers yet.
+    deployed = {host for found in looks.values() for host, seen in found.items() if seen.get("settings") is not None}
+    tried = {host: said["connections"] for host, said in examined.items() if "connections" in said and host in deployed}
+    faults += find_cuts(tried, answers)
     out = {fault.host for fault in faults}
     for component, seen_by_host in looks.items():
         for host, seen in seen_by_host.items():

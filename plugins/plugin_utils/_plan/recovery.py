@@ -25,7 +25,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import (
     TURN_JOIN,
     TURN_START,
 )
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.turns import is_healthy
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.turns import EXPIRED, is_healthy
 
 Rows = list[dict[str, Any]]
 Groups = Mapping[str, list[str]]
@@ -50,11 +50,13 @@ class Recovery:
     sources: dict[str, str] = field(default_factory=dict)  # ensemble -> the member whose state all members get
     set_aside: dict[str, list[str]] = field(default_factory=dict)  # ensemble -> the members that begin without state
     reconfigured: list[str] = field(default_factory=list)  # ensembles in which such a member lacks a directory or myid
-    majority_lost: bool = False  # in any ensemble, before a restore
+    unstarted: dict[str, list[str]] = field(default_factory=dict)  # ensemble -> the members that only get their files
+    majority_lost: bool = False  # in any ensemble, before the run
+    only_finishes: bool = False  # whether a restore finds its ensembles serving, and so stops none
     refusals: list[str] = field(default_factory=list)
 
 
-def _describe_loss(loss: Loss) -> str:
+def describe_loss(loss: Loss) -> str:
     emptied = [f"{host} has lost its state" for host in loss.emptied]
     return ", ".join(emptied + [f"{host} cannot read its state ({file})" for host, file in loss.damaged.items()])
 
@@ -65,7 +67,7 @@ def _explain_lost_majority(loss: Loss) -> str:
         f"ansible-playbook aurora.cluster.restore -e restore_from={loss.newest}"
     )
     remedy = from_survivor if loss.newest else FROM_BACKUP
-    return f"no quorum holds the cluster's data: {_describe_loss(loss)}. {remedy}"
+    return f"no quorum holds the cluster's data: {describe_loss(loss)}. {remedy}"
 
 
 def _add_reason(rows: Rows, component: str, hosts: list[str], reason: str) -> None:
@@ -184,7 +186,7 @@ def _choose_source(loss: Loss, looks: Looks, named: str) -> str:
     return loss.newest
 
 
-def _check_survivor(named: str, sources: Mapping[str, str], losses: Mapping[str, Loss], serving: bool) -> list[str]:
+def _check_survivor(named: str, sources: Mapping[str, str], losses: Mapping[str, Loss], needless: bool) -> list[str]:
     if named in sources.values():
         return []
     for component, source in sources.items():
@@ -193,7 +195,7 @@ def _check_survivor(named: str, sources: Mapping[str, str], losses: Mapping[str,
             f"restore_from names {named}, which has {has or f'no usable state of {component}'}. Use -e restore_from={source}."
         ]
     # After an interrupted restore, all members have the state and only need to start.
-    if serving or not any(named in loss.survivors for loss in losses.values()):
+    if needless or not any(named in loss.survivors for loss in losses.values()):
         return [
             f"No ensemble has lost its majority, so there is nothing to restore from {named}. Run aurora.cluster.status."
         ]
@@ -233,18 +235,31 @@ def _plan_restore(looks: dict[str, Looks], groups: Groups, request: Request) -> 
         if obstacle:
             recovery.refusals.append(f"{component}: {obstacle}")
     if request.survivor and not recovery.refusals:
-        recovery.refusals = _check_survivor(request.survivor, recovery.sources, losses, serving=not unserved)
+        # A restore that was interrupted after the schedulers' start has not ended the stray tasks.
+        recovery.only_finishes = not unserved and not recovery.sources
+        needless = recovery.only_finishes and any(recovery.set_aside.values())  # that is a case for restart_reinit
+        recovery.refusals = _check_survivor(request.survivor, recovery.sources, losses, needless)
     return recovery
 
 
-def _protect_survivors(rows: Rows, looks: dict[str, Looks], groups: Groups) -> None:
-    """Refuse each member of a lost majority. It could not join, and together they could outvote the survivor."""
+def _plan_around_losses(rows: Rows, looks: dict[str, Looks], groups: Groups) -> Recovery:
+    """Refuse each member of a lost majority. It could not join, and together they could outvote the survivor.
+
+    A damaged member must not stop the renewal of expired certificates, because restart_reinit needs that renewal first.
+    """
+    recovery = Recovery()
     for component in ENSEMBLES:
         loss = judge_ensemble(component, looks.get(component, {}), groups.get(component, []))
-        if loss.majority_lost and loss.newest:
-            for row in rows:
-                if row["component"] == component and row["host"] in loss.lost:
-                    row.update(state=REFUSED, reason=_explain_lost_majority(loss), turn="")
+        for row in rows:
+            if row["component"] != component or row["host"] not in loss.lost:
+                continue
+            if loss.majority_lost and loss.newest:
+                recovery.majority_lost = True
+                row.update(state=REFUSED, reason=_explain_lost_majority(loss), turn="")
+            elif row["host"] in loss.damaged and EXPIRED in row["reason"]:
+                recovery.unstarted.setdefault(component, []).append(row["host"])
+                row["reason"] += "; cannot read its state, so it only gets its files"
+    return recovery
 
 
 def _plan_empty_zookeeper(rows: Rows, looks: dict[str, Looks], groups: Groups, confirmed: bool) -> None:
@@ -277,8 +292,10 @@ def plan_recovery(rows: Rows, looks: dict[str, Looks], groups: Groups, operation
         recovery = _plan_reinit(rows, looks, groups, request.reinit)
     elif operation == "restore":
         recovery = _plan_restore(looks, groups, request)
+        if recovery.only_finishes:
+            rows[:] = states.plan(looks, dict(groups))
     elif operation != "replace":  # that operation empties the schedulers itself
-        _protect_survivors(rows, looks, groups)
+        recovery = _plan_around_losses(rows, looks, groups)
         _plan_empty_zookeeper(rows, looks, groups, request.confirmed)
     for component, hosts in recovery.set_aside.items():
         _add_reason(rows, component, hosts, "will move its state aside, and copy the state of the others")

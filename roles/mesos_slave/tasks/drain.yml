@@ -24,4 +24,5 @@
     timeout: "{{ __mesos_slave_drain.timeout }}"
     strict_sla: "{{ __mesos_slave_drain.strict_sla }}"
     overload: "{{ __mesos_slave_drain.overload }}"
+  register: __mesos_slave_drained
   run_once: true

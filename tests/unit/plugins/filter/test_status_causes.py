@@ -9,10 +9,10 @@ import pytest
 from ansible import context
 from ansible_collections.aurora.cluster.plugins.module_utils._look.last_error import select_error
 from ansible_collections.aurora.cluster.plugins.module_utils._look.unit import telling
-from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import answers, remedies
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import answers, failures, remedies
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.causes import Fault, Kind
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.status import cluster_status
-from members import GROUP, UNITS, member
+from members import GROUP, UNITS, fresh, member
 
 DAEMONS = ("zookeeper", "mesos_master", "mesos_slave", "aurora_scheduler")
 GROUPS = dict.fromkeys(("aurora_cluster", *DAEMONS), GROUP)
@@ -60,6 +60,25 @@ def test_only_the_machine_that_is_cut_off_is_blamed(cluster):
     assert diagnose(cluster) == (["a: cannot reach b, c (from a to b:2181: timed out)"], [""])
     assert answers.choose_asker(cluster, GROUPS, GROUP) == "b"
     assert answers.list_hosts_to_examine(cluster, GROUPS) == GROUP
+
+
+def test_an_empty_machine_without_the_names_of_its_peers_is_not_cut_off(cluster):
+    cluster["a"]["ansible_facts"] = {f"aurora_cluster_{name}": fresh(name, units=[]) for name in DAEMONS}
+    for peer in "bc":
+        cluster["a"][answers.OUTAGE]["connections"][peer]["zookeeper"] = f"{peer}:2181: Name or service not known"
+    [problem], commands = diagnose(cluster)
+    assert (problem.startswith("a: zookeeper is not installed"), commands) == (True, [SITE])
+
+
+def test_another_playbook_that_stops_names_the_cause(cluster):
+    assert failures.describe_faults(cluster, GROUPS) == failures.describe_obstacles(cluster, GROUPS, "a") == ""
+    put(cluster, "c", "mesos_master", "down", unit_active=False, history={"votes": False, "damaged": "/CURRENT"})
+    assert "\n- c: mesos-master cannot read its state (/CURRENT)\n" in failures.describe_faults(cluster, GROUPS)
+    errors = {"b": {"zookeeper": "b:2181: timed out"}, "c": {"zookeeper": "c:2181: Connection refused"}}
+    cluster["a"][answers.OUTAGE]["connections"] = errors
+    assert failures.describe_obstacles(cluster, GROUPS, "a").startswith(
+        "a cannot reach b:2181: timed out. This run found in mesos_master that c cannot read its state (/CURRENT)."
+    )
 
 
 def test_what_follows_from_a_lost_quorum_is_left_out(cluster):

@@ -165,7 +165,7 @@ def test_each_lost_ensemble_gets_its_own_survivor_and_the_others_keep_their_stat
     [
         ([emptied(MASTER), holder(MASTER, "none"), emptied(MASTER)], [], "Use -e restore_from=b"),
         ([stored(MASTER, "none", votes=True), damaged(MASTER), damaged(MASTER)], [], "Restore a backup"),
-        ([holder(MASTER)] * 3, [], "No ensemble has lost its majority"),
+        ([holder(MASTER), holder(MASTER), damaged(MASTER)], [], "No ensemble has lost its majority"),
         ([holder(MASTER, "none"), emptied(MASTER)], [], "--limit leaves out c"),
         ([holder(MASTER, "none")], ["b", "c"], "too few members are left"),
         ([holder(MASTER)] * 3, ["b", "c"], "restore_gone names b, c"),
@@ -184,6 +184,22 @@ def test_a_machine_that_is_confirmed_as_gone_counts_as_lost():
 def test_an_interrupted_restore_continues_without_a_second_copy():
     turns, orders, refused = plan({MASTER: [holder(MASTER, "down")] * 3}, "restore", survivor="a")
     assert (turns, orders.sources, refused) == (["still"] * 3, {}, "")
+
+
+@pytest.mark.parametrize(("last", "turn"), [("follower", ""), ("down", "start")])
+def test_a_restore_that_was_interrupted_after_the_start_finishes_without_a_stop(last, turn):
+    members = [holder(MASTER, "leader"), holder(MASTER), holder(MASTER, last)]
+    turns, orders, refused = plan({MASTER: members}, "restore", survivor="a")
+    assert (turns, orders.only_finishes, orders.sources, refused) == (["", "", turn], True, {}, "")
+
+
+def test_a_damaged_member_does_not_stop_the_renewal_of_expired_certificates():
+    members = [damaged(MASTER), holder(MASTER, "silent"), holder(MASTER, "silent")]
+    assert plan({MASTER: members})[1].unstarted == {}
+    for seen in members:
+        seen["daemons"]["mesos-master.service"].update(expired=["/x.pem"], differs={"/x.pem": "content"})
+    turns, orders, refused = plan({MASTER: members})
+    assert (turns, orders.unstarted, refused) == (["still"] * 3, {MASTER: ["a"]}, "")
 
 
 def test_a_backup_replaces_the_registry_of_masters_that_have_started_empty():
