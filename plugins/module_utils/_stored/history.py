@@ -28,6 +28,7 @@ class History:
     epoch: int = 0
     first: list[int] = field(default_factory=list)
     last: list[int] = field(default_factory=list)
+    lacks_logs: bool = False  # whether its separate log directory is empty; `damaged` then names what is missing
 
 
 def _read_replica(directory: Path) -> History:
@@ -68,6 +69,9 @@ def _read_server(data: Path, log_data: Path) -> History:
         history.damaged = str(error)
     if not whole and (logs or snapshots):
         history.damaged = str(data / "version-2/snapshot.*")
+    # A server creates this directory before its first snapshot. Without it, the server would forget all later changes.
+    if snapshots and not (log_data / "version-2").is_dir():
+        history.damaged, history.lacks_logs = str(log_data / "version-2"), True
     # An interrupted take_over.yml has replaced the snapshots, but not yet the logs.
     if (log_data / "replaced-by").exists() and not (data / "replaced-by").exists():
         history.damaged = str(log_data / "version-2")

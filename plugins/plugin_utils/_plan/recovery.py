@@ -256,6 +256,13 @@ def _plan_around_losses(rows: Rows, looks: dict[str, Looks], groups: Groups) -> 
             if loss.majority_lost and loss.newest:
                 recovery.majority_lost = True
                 row.update(state=REFUSED, reason=_explain_lost_majority(loss), turn="")
+            elif loss.majority_lost and (history := get_history(looks[component][row["host"]])).lacks_logs:
+                reason = (
+                    f"has snapshots, but its transaction logs are missing from {history.damaged}. Mount the disk of "
+                    "zookeeper_data_log_dir, and run this again. To start without the changes since the last snapshot, "
+                    "create the missing directory for ZooKeeper's user."
+                )
+                row.update(state=REFUSED, reason=reason, turn="")
             elif row["host"] in loss.damaged and EXPIRED in row["reason"]:
                 recovery.unstarted.setdefault(component, []).append(row["host"])
                 row["reason"] += "; cannot read its state, so it only gets its files"

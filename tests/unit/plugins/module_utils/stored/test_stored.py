@@ -66,6 +66,16 @@ def test_a_damaged_file_is_named(samples, path, content):
     assert (samples / path).match(read(samples, path).damaged)
 
 
+def test_snapshots_without_their_log_directory_are_damage(samples):
+    (samples / "disk").mkdir()
+    directories = [str(samples / "zookeeper"), str(samples / "disk")]
+    server = read_history("zookeeper", directories)
+    assert (server.lacks_logs, server.damaged) == (True, str(samples / "disk/version-2"))
+    (samples / "disk/version-2").mkdir()  # as on a follower that has only received a snapshot
+    server = read_history("zookeeper", directories)
+    assert (server.lacks_logs, server.damaged) == (False, "")
+
+
 def test_no_damage_stops_the_look(samples):
     chance, found = random.Random(1), set()
     for path in sorted(path for path in samples.rglob("*") if path.is_file() and path.stat().st_size):

@@ -117,6 +117,13 @@ def test_site_and_restart_leave_a_survivor_alone(component, lose, restart):
     assert "-e restore_from=b" in plan({component: members}, restart=restart)[2]
 
 
+def test_a_majority_does_not_start_from_snapshots_without_its_logs():
+    unmounted = holder(ZOOKEEPER, "down", damaged="/disk/version-2", lacks_logs=True)
+    assert "missing from /disk/version-2. Mount the disk" in plan({ZOOKEEPER: [unmounted] * 3})[2]
+    assert "restore_from=c" in plan({ZOOKEEPER: [unmounted, unmounted, holder(ZOOKEEPER, "none")]})[2]
+    assert plan({ZOOKEEPER: [unmounted, holder(ZOOKEEPER), holder(ZOOKEEPER, "leader")]})[2] == ""
+
+
 @each_ensemble
 def test_only_the_named_member_gives_up_its_state(component):
     members = [damaged(component), holder(component), holder(component, "leader")]
