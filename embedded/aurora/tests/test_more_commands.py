@@ -151,6 +151,14 @@ def test_quota(run, double):
     )
 
 
+@pytest.fixture
+def still_time(monkeypatch):
+    """Let no time pass between a task's start and the command, however busy the computer is."""
+    now = float(int(time.time()))
+    monkeypatch.setattr(time, "time", lambda: now)
+
+
+@pytest.mark.usefixtures("still_time")
 def test_uptimes(run, double):
     double.answers["getTasksWithoutConfigs"] = {
         "tasks": [task(0, up=30), task(1, up=100), task(2, up=7200), task(3, up=7200)]
@@ -167,6 +175,7 @@ def test_uptimes(run, double):
     assert run("sla", "get-task-up-count", KEY, "--durations=5x")[0] == 6
 
 
+@pytest.mark.usefixtures("still_time")
 def test_hosts_that_can_go_down(run, double, tmp_path):
     tasks = [task(i, f"h{i % 2}", 3600) for i in range(10)] + [task(10, "h2", 3600)]
     double.answers["getTasksWithoutConfigs"] = {"tasks": tasks}
