@@ -16,6 +16,7 @@ STARTED = re.compile(r"^Started .*\.$", re.MULTILINE)
 UNREADABLE = re.compile(
     r"Unable to load database on disk|Corruption: |No snapshot found, but there are log entries|invalid magic number"
     r"|CRC check failed|The (current|accepted) epoch, \w+,? is (older|less) than|/MANIFEST-\d+: No such file"
+    r"|Failed to deserialize record"
 )
 OUTSIDE = re.compile(r"No space left on device|Disk quota exceeded|Read-only file system|Permission denied")
 # The most telling kind first: Mesos' last words, an exception, a logged error, a warning, and systemd's note of the exit.

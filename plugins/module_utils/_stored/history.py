@@ -47,6 +47,8 @@ def _read_replica(directory: Path) -> History:
 def _read_server(data: Path, log_data: Path) -> History:
     snapshots = zookeeper.list_files(data / "version-2", "snapshot")
     logs = zookeeper.list_files(log_data / "version-2", "log")
+    if logs and not logs[max(logs)].stat().st_size:  # the unit removes it (roles/zookeeper/files/check-logs.sh)
+        del logs[max(logs)]
     whole = [zxid for zxid, path in snapshots.items() if zookeeper.is_whole(path)]
     history = History(votes=bool(whole) or (log_data / "initialize").exists(), position=max(whole, default=0))
     # The server replays the logs from its newest snapshot on.

@@ -62,8 +62,29 @@ def test_half_written_files_of_a_crash_are_no_damage(samples):
     ],
 )
 def test_a_damaged_file_is_named(samples, path, content):
+    (samples / "zookeeper/version-2/log.200000001").write_bytes(b"ZKLG".ljust(16, b"\0"))  # only the last may be empty
     (samples / path).write_bytes(content)
     assert (samples / path).match(read(samples, path).damaged)
+
+
+def check_logs(*directories):
+    script = Path(__file__).parents[5] / "roles/zookeeper/files/check-logs.sh"
+    return subprocess.run(["sh", script, *directories], check=False).returncode
+
+
+def test_an_empty_last_log_is_no_damage_and_goes_before_the_start(samples):
+    server = samples / "zookeeper"
+    (server / "version-2/log.f.old").touch()
+    history, files = read(samples, "zookeeper"), set(server.rglob("*"))
+    (server / "version-2/log.1000000001").touch()
+    assert read(samples, "zookeeper") == history
+    for _start in range(2):
+        assert (check_logs(server, server), set(server.rglob("*"))) == (0, files)
+
+
+def test_only_a_new_server_starts_without_its_log_directory(samples):
+    assert check_logs(samples / "new", samples / "disk") == 0
+    assert check_logs(samples / "zookeeper", samples / "disk") == 1
 
 
 def test_snapshots_without_their_log_directory_are_damage(samples):
