@@ -17,9 +17,9 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoint
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import LEAVING_GROUP
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.client_ports import cuts_off_ensembles
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.own_play import (
     Play,
-    cuts_off_ensembles,
     list_batches,
     plan_play,
 )

@@ -11,6 +11,7 @@ from typing import Any
 from ansible.utils.helpers import pct_to_int
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import plan, recovery, resize, states
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.client_ports import CUTS_OFF
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import Looks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import (
     REFUSED,
@@ -39,10 +40,7 @@ def _find_obstacle(row: Mapping[str, Any], play: Play, looks: Looks, group: list
     """Return why this play cannot give a member the turn that the plan has chosen; "" if it can."""
     seen, is_ensemble = looks[row["host"]], play.component in ENSEMBLES
     if play.cuts_off:
-        return (
-            "zookeeper_client_port would change on all servers, so the masters and schedulers would lose ZooKeeper. "
-            "Revert the port, or make this change with aurora.cluster.site, which inspects these daemons too."
-        )
+        return CUTS_OFF
     if row["turn"] == TURN_ROLL and row["state"] != REPAIR and resize.serves(seen):
         if play.unordered and (is_ensemble or play.component == "mesos_slave"):
             return "needs a restart, but the play's strategy cannot restart members in order. Set `strategy: linear`, or `serial: 1`."
@@ -60,13 +58,6 @@ def _find_obstacle(row: Mapping[str, Any], play: Play, looks: Looks, group: list
         if len(group) - len(absent) < (len(group) if needs_all else resize.majority(len(group))):
             return f"a new or stopped ensemble must start together, but {join_names(absent)} would not. Remove `serial` and --limit for this run."
     return ""
-
-
-def cuts_off_ensembles(looks: Looks, ports: Mapping[str, object], groups: Mapping[str, list[str]]) -> bool:
-    """Return whether the identity of masters or schedulers forbids these client ports. Their roles would refuse too late."""
-    deployed = {f"{host}:{seen['settings'].get('clientPort')}" for host, seen in looks.items() if seen["settings"]}
-    has_clients = any(len(groups.get(name, [])) > 1 for name in ENSEMBLES if name != "zookeeper")
-    return has_clients and states.only_ports_change(deployed, {f"{host}:{port}" for host, port in ports.items()})
 
 
 def plan_play(play: Play, looks: Looks, groups: Mapping[str, list[str]]) -> dict[str, Any]:

@@ -4,9 +4,12 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.client_ports import (
+    cuts_off_ensembles,
+    refuse_new_ports,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.own_play import (
     Play,
-    cuts_off_ensembles,
     list_batches,
     plan_play,
 )
@@ -65,3 +68,12 @@ def test_agents_roll_in_batches(serial, sizes):
 def test_zookeeper_keeps_a_port_that_several_masters_know(ports, masters, refused):
     looks = dict.fromkeys(GROUP, member(ZOOKEEPER, settings={"clientPort": "1"}))
     assert cuts_off_ensembles(looks, dict(zip(GROUP, ports)), {"mesos_master": masters}) == refused
+
+
+@pytest.mark.parametrize(("masters", "state"), [({}, "refused"), ({"a": member("mesos_master")}, "restart")])
+def test_a_playbook_moves_all_client_ports_only_if_it_sees_the_masters(masters, state):
+    servers = dict.fromkeys(GROUP, member(ZOOKEEPER, settings={"clientPort": "1"}))
+    looks = {ZOOKEEPER: servers, "mesos_master": masters}
+    rows = [{"component": ZOOKEEPER, "state": "restart", "turn": "roll"}]
+    refuse_new_ports(rows, looks, {host: {} for host in GROUP}, dict.fromkeys(looks, GROUP))
+    assert rows[0]["state"] == state
