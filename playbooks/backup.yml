@@ -34,6 +34,13 @@
         __needs_secrets: false # it changes nothing in the cluster
       when: not ansible_check_mode
 
+    # Such backups would push the good ones out of backup_keep.
+    - name: Check that the leaders' files are whole
+      ansible.builtin.include_tasks: _parts/tasks/refuse.yml
+      vars:
+        _run_refusals: "{{ groups | aurora.cluster.backup_sources(hostvars) | aurora.cluster._damaged_sources(hostvars) }}"
+      when: _run_refusals | length > 0
+
 - name: Back up the cluster
   ansible.builtin.import_playbook: _parts/save.yml
   vars:

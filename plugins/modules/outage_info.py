@@ -13,7 +13,9 @@ description:
   - Tries to connect to members of the cluster, and reads the last error of units on this machine. It changes nothing.
 options:
   members:
-    description: The members to connect to, as returned by the filter P(aurora.cluster.cluster_members#filter).
+    description:
+      - The members to connect to, as returned by the filter P(aurora.cluster.cluster_members#filter).
+      - A member may have C(peer_ports). These ports are tried too, and may refuse the connection.
     type: dict
     required: true
   units:
@@ -50,6 +52,8 @@ errors:
   type: dict
 """
 
+import errno
+import os
 import socket
 from concurrent.futures import ThreadPoolExecutor
 
@@ -74,6 +78,17 @@ def try_connection(host: str, ports: list[int]) -> str:
     return reason
 
 
+def try_member(host: str, ports: list[int], peer_ports: list[int]) -> str:
+    """Return why a member is out of reach, or "". Only a leader listens on ZooKeeper's peer port."""
+    if reason := try_connection(host, ports):
+        return reason
+    for port in peer_ports:
+        reason = try_connection(host, [port])
+        if reason and os.strerror(errno.ECONNREFUSED) not in reason:
+            return reason
+    return ""
+
+
 @reported
 def main() -> None:
     module = AnsibleModule(
@@ -89,7 +104,8 @@ def main() -> None:
     with ThreadPoolExecutor(AT_ONCE) as pool:
         for component, members in module.params["members"].items():
             for member in members:
-                attempts[member["host"], component] = pool.submit(try_connection, member["host"], member["ports"])
+                host = member["host"]
+                attempts[host, component] = pool.submit(try_member, host, member["ports"], member.get("peer_ports", []))
     connections: dict[str, dict[str, str]] = {}
     for (host, component), attempt in attempts.items():
         connections.setdefault(host, {})[component] = attempt.result()

@@ -93,6 +93,7 @@ class FilterModule(Filters):
             "backup_problems": backup.backup_problems,
             "backup_sources": backup.backup_sources,
             "cluster_backups": backup.cluster_backups,
+            "_damaged_sources": backup.list_damaged_sources,
             "_restored": backup.restored,
             "_describe_running": restore.describe_running,
             "_describe_sources": restore.describe_sources,

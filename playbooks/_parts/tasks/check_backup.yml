@@ -23,7 +23,7 @@
   vars:
     __name: "{{ groups | aurora.cluster.cluster_name(hostvars) }}"
     __running: "{{ __aurora_cluster_running | aurora.cluster._describe_running(__aurora_cluster_saved, __aurora_cluster_chosen, __lost) }}"
-    __lost: "{{ __aurora_cluster_plan.recovery.majority_lost }}"
+    __lost: "{{ __aurora_cluster_plan.recovery.lost }}"
   block:
     - name: Fail if the backup is unsuitable or running jobs would be lost
       ansible.builtin.include_tasks: refuse.yml

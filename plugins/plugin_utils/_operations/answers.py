@@ -9,7 +9,7 @@ from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, DAEMONS, ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import LEADING
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import members
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import members, setting
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
 
@@ -18,6 +18,10 @@ UNITS = "__aurora_cluster_daemons"
 STATE = "__aurora_cluster_state"
 OUTAGE = "__aurora_cluster_outage"
 EXAMINED = 20  # machines outside the ensembles whose journals are read; a terminal shows no more causes
+PEER_PORTS = {
+    "zookeeper": ("zookeeper_election_port", "zookeeper_peer_port"),
+    "aurora_scheduler": ("aurora_scheduler_libprocess_port",),
+}
 
 Groups = Mapping[str, list[str]]
 Looks = dict[str, dict[str, dict[str, Any]]]  # component -> host -> what component_facts saw
@@ -94,6 +98,15 @@ def list_units_to_examine(hostvars: Any, host: str) -> list[str]:
     return list_suspect_units(raw(hostvars, host), host)
 
 
+def _has_idle_member(hostvars: Any, group: list[str], component: str) -> bool:
+    """Return whether a member answers but does not serve, as behind a firewall that blocks only its peers."""
+    for host in group:
+        answer = find_look(raw(hostvars, host), component).get("answer")
+        if answer and not answer["healthy"] and answer["mode"] in ("none", "follower", "leader"):
+            return True
+    return False
+
+
 def list_members_to_reach(
     hostvars: Any, groups: Groups, host: str, examined: list[str] | None = None
 ) -> dict[str, list]:
@@ -105,4 +118,11 @@ def list_members_to_reach(
     for component in DAEMONS:
         others = examined if votes or component in ENSEMBLES else [host]
         found[component] = members([name for name in others if name in groups.get(component, [])], hostvars, component)
+    for component, variables in PEER_PORTS.items():
+        group = groups.get(component, [])
+        # Not without need, because the daemons log each such connection.
+        if host in group and len(group) > 1 and _has_idle_member(hostvars, group, component):
+            for member in found[component]:
+                name = str(member["host"])
+                member["peer_ports"] = [int(str(setting(hostvars, groups, variable, name))) for variable in variables]
     return found

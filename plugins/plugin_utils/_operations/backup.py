@@ -20,6 +20,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.restore
     list_missing_jobs,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.difference import unreadable
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import find_damaged_file
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import leads
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.recovery import needs_backup
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.resize import within
@@ -48,6 +49,18 @@ def backup_sources(groups: Mapping[str, list[str]], hostvars: Mapping) -> dict[s
         if groups.get(component)
     }
     return {component: hosts[0] if len(hosts) == 1 else "" for component, hosts in found.items()}
+
+
+def list_damaged_sources(sources: Mapping[str, str], hostvars: Mapping) -> list[str]:
+    """The filter _damaged_sources: return a refusal for each source whose files no restore could use."""
+    refusals = []
+    for component, host in sources.items():
+        if host and (file := find_damaged_file(_seen(hostvars, host, component))):
+            refusals.append(
+                f"{host}: {component} cannot read its state ({file}), so its backup could not be restored. "
+                "aurora.cluster.status prints the remedy."
+            )
+    return refusals
 
 
 def cluster_backups(directory: str, cluster: str) -> list[str]:

@@ -8,11 +8,13 @@ import shlex
 from collections.abc import Mapping
 
 from ansible import constants, context
-from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import Looks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.causes import Fault, Kind
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import Loss
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import Loss, find_damaged_file
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.resize import majority
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.turns import is_healthy
 
 # What aurora.cluster.site does about a fault.
 SITE = {
@@ -145,3 +147,17 @@ def advise_on_daemons(faults: list[Fault], leaderless: list[str], refused: bool)
             command = write_command("restart", "--limit", ",".join(hosts), restart_components=component)
             steps.append(f"If this lasts for two minutes, restart {component} on {join_names(hosts)}. {command}")
     return steps
+
+
+def warn_of_damaged_files(looks: Looks, groups: Mapping[str, list[str]]) -> list[str]:
+    """Return a warning for each member that serves, but could not start again."""
+    warnings = []
+    for component in ENSEMBLES:
+        for host, seen in looks[component].items():
+            if not is_healthy(seen) or not (file := find_damaged_file(seen)):
+                continue
+            remedy = "After its next stop, it may need a restore from the last backup."
+            if len(groups[component]) > 1:
+                remedy = write_command("restart", restart_components=component, restart_reinit=host)
+            warnings.append(f"Warning: {component} on {host} serves, but {file} is damaged or missing. {remedy}")
+    return warnings

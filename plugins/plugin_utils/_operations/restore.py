@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
 
@@ -20,20 +20,23 @@ def list_missing_jobs(running: Iterable[str], jobs: list[str]) -> list[str]:
 
 
 def describe_running(
-    running: list[str], manifest: Mapping[str, Any], restored: list[str], majority_lost: bool = False
+    running: list[str], manifest: Mapping[str, Any], restored: list[str], lost: Collection[str] = ()
 ) -> str:
-    """The filter _describe_running: return what the restore of a backup does to the running jobs; "" if it needs no consent."""
+    """The filter _describe_running: return what the restore of a backup does to the running jobs; "" if it needs no consent.
+
+    lost: the ensembles that have lost their majority.
+    """
     if not running:
         return ""
     if "jobs" not in manifest:  # before 1.2.0, or the scheduler did not answer
         return f"These running tasks may be missing from the backup: {', '.join(running)}."
-    if not (missing := list_missing_jobs(running, manifest["jobs"])):
-        # The later changes are lost already if the state is.
-        return (
-            "" if majority_lost else "Tasks are running. The backup has all their jobs, but not the changes since then."
-        )
     is_embedded = manifest["components"].get("aurora_scheduler", {}).get("kind") == "embedded"
-    replaces_jobs = ("zookeeper" if is_embedded else "aurora_scheduler") in restored
+    holder = "zookeeper" if is_embedded else "aurora_scheduler"
+    replaces_jobs = holder in restored
+    if not (missing := list_missing_jobs(running, manifest["jobs"])):
+        if holder in lost or (lost and not replaces_jobs):  # the restore takes nothing more from the jobs
+            return ""
+        return "Tasks are running. The backup has all their jobs, but not the changes since then."
     fate = "The restore ends their tasks." if replaces_jobs else "This restore does not replace the jobs."
     return f"The backup lacks these running jobs: {', '.join(missing)}. {fate}"
 

@@ -381,6 +381,7 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
     ):
         facts.append(("Plan", "aurora.cluster.site would make no changes"))
     said = verdict(cluster_name(groups, hostvars), problems, advice)
+    said += remedies.warn_of_damaged_files(looks, groups)
     if timer and timer.problem:
         said.append(f"The scheduled backup has a problem: {timer.problem}")
     text = [line for title, head, rows in tables for line in [*aligned([head, *short.get(title, rows)]), ""]]

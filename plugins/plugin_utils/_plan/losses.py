@@ -43,6 +43,13 @@ def get_history(seen: Mapping[str, Any]) -> History:
     return History(**seen.get("history") or {})
 
 
+def find_damaged_file(seen: Mapping[str, Any]) -> str:
+    """Return the file with which a member could not start, or "". A running member serves from its memory meanwhile."""
+    damaged = get_history(seen).damaged
+    needs_no_snapshot = (seen.get("answer") or {}).get("version", "").startswith("3.4.")
+    return "" if needs_no_snapshot and damaged.endswith("snapshot.*") else damaged
+
+
 def _was_started(seen: Mapping[str, Any]) -> bool:
     return seen["settings"] is not None and any(daemon["enabled"] for daemon in seen["daemons"].values())
 

@@ -51,7 +51,7 @@ class Recovery:
     set_aside: dict[str, list[str]] = field(default_factory=dict)  # ensemble -> the members that begin without state
     reconfigured: list[str] = field(default_factory=list)  # ensembles in which such a member lacks a directory or myid
     unstarted: dict[str, list[str]] = field(default_factory=dict)  # ensemble -> the members that only get their files
-    majority_lost: bool = False  # in any ensemble, before the run
+    lost: list[str] = field(default_factory=list)  # the ensembles that have lost their majority before the run
     only_finishes: bool = False  # whether a restore finds its ensembles serving, and so stops none
     refusals: list[str] = field(default_factory=list)
 
@@ -149,12 +149,10 @@ def _plan_reinit(rows: Rows, looks: dict[str, Looks], groups: Groups, named: lis
 def needs_backup(component: str, looks: Looks, group: list[str]) -> bool:
     """Return whether the restore of a backup must include an ensemble, because it has lost too much state to continue.
 
-    All members start together, so an empty member could become the leader of ZooKeeper or of the schedulers. The masters need only a
-    majority with state, because the registry is copied from a majority.
+    An empty member does not vote until it has copied the state, so a majority with state is enough.
     """
     holding = [host for host in group if looks.get(host, {}).get("state")]
-    needed = resize.majority(len(group)) if component == "mesos_master" else len(group)
-    return len(holding) < needed or judge_ensemble(component, looks, group).majority_lost
+    return len(holding) < resize.majority(len(group)) or judge_ensemble(component, looks, group).majority_lost
 
 
 def _check_gone(looks: dict[str, Looks], groups: Groups, request: Request) -> list[str]:
@@ -209,7 +207,7 @@ def _plan_restore(looks: dict[str, Looks], groups: Groups, request: Request) -> 
     losses = {
         name: judge_ensemble(name, looks[name], groups[name], request.gone) for name in ENSEMBLES if groups.get(name)
     }
-    recovery.majority_lost = any(loss.majority_lost for loss in losses.values())
+    recovery.lost = [component for component, loss in losses.items() if loss.majority_lost]
     unserved = []
     for component, loss in losses.items():
         group = groups[component]
@@ -250,11 +248,12 @@ def _plan_around_losses(rows: Rows, looks: dict[str, Looks], groups: Groups) -> 
     recovery = Recovery()
     for component in ENSEMBLES:
         loss = judge_ensemble(component, looks.get(component, {}), groups.get(component, []))
+        if loss.majority_lost and loss.newest:
+            recovery.lost.append(component)
         for row in rows:
             if row["component"] != component or row["host"] not in loss.lost:
                 continue
             if loss.majority_lost and loss.newest:
-                recovery.majority_lost = True
                 row.update(state=REFUSED, reason=_explain_lost_majority(loss), turn="")
             elif loss.majority_lost and (history := get_history(looks[component][row["host"]])).lacks_logs:
                 reason = (

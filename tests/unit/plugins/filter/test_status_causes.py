@@ -9,7 +9,7 @@ import pytest
 from ansible import context
 from ansible_collections.aurora.cluster.plugins.module_utils._look.last_error import select_error
 from ansible_collections.aurora.cluster.plugins.module_utils._look.unit import telling
-from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import answers, failures, remedies
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import answers, backup, failures, remedies
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.causes import Fault, Kind
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.status import cluster_status
 from members import GROUP, UNITS, fresh, member
@@ -155,3 +155,18 @@ def test_without_a_survivor_only_the_lost_ensemble_returns_to_the_backup():
     faults = [Fault(host, Kind.LOST, "", "zookeeper") for host in GROUP]
     [step] = remedies.advise_restore(faults, GROUPS, {}, "example", "/backups/last")
     assert "-e restore_from=/backups/last -e restore_components=zookeeper -e" in step
+
+
+def test_a_leader_that_serves_with_a_damaged_file_is_named_and_not_backed_up(cluster):
+    assert backup.list_damaged_sources({"zookeeper": "b"}, cluster) == []
+    put(cluster, "b", "zookeeper", "leader", history={"votes": True, "damaged": "/log.1"})
+    verdict, warning = cluster_status(GROUPS, cluster, [])["text"][:2]
+    assert (verdict, warning.split()[-1]) == ("example is healthy", "restart_reinit=b")
+    assert "/log.1" in backup.list_damaged_sources({"zookeeper": "b"}, cluster)[0]
+
+
+@pytest.mark.parametrize(("mode", "ports"), [("follower", None), ("silent", None), ("none", [3888, 2888])])
+def test_the_ports_between_servers_are_tried_if_a_server_finds_no_leader(cluster, mode, ports):
+    put(cluster, "c", "zookeeper", mode)
+    servers = answers.list_members_to_reach(cluster, GROUPS, "a", GROUP)["zookeeper"]
+    assert [server.get("peer_ports") for server in servers] == [ports] * 3

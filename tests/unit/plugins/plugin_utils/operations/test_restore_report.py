@@ -22,3 +22,12 @@ def test_the_report_names_lost_jobs_and_claims_nothing_beside_stray_tasks():
     said = backup.restored({"sources": {"zookeeper": "one"}}, {}, None, reconciled, RUNNING)
     assert said.startswith("RESTORED: the state of zookeeper from one.")
     assert said.endswith("no longer has them: www/prod/late.")
+
+
+def test_a_lost_registry_is_no_consent_to_older_jobs():
+    def needs_consent(restored, lost):
+        return bool(restore.describe_running(RUNNING, {"jobs": RUNNING, "components": {}}, restored, [lost]))
+
+    assert needs_consent(["mesos_master", "aurora_scheduler"], "mesos_master")
+    assert not needs_consent(["mesos_master"], "mesos_master")
+    assert not needs_consent(["zookeeper", "aurora_scheduler"], "aurora_scheduler")
