@@ -3,18 +3,14 @@
 
 from __future__ import annotations
 
-import contextlib
-import os
 import shlex
-import signal
 import subprocess
-import sys
-import threading
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
+from run_ansible import link_stand_in
 from scenario import PLAIN, ROOT, Scenario
 
 PATIENCE, LONGEST_RUN = 300, 2400  # seconds
@@ -93,36 +89,29 @@ class Cluster:
 
     def start_shell(self, text: str) -> subprocess.Popen:
         return subprocess.Popen(
-            [sys.executable, ROOT / "tests/support/run_ansible.py", "sh", "-c", text],
+            ["sh", "-c", text],
             cwd=ROOT,
-            env={**PLAIN, "ANSIBLE_STDOUT_CALLBACK": "aurora.cluster.brief"},
+            env={
+                **PLAIN,
+                "ANSIBLE_STDOUT_CALLBACK": "aurora.cluster.brief",
+                "PATH": f"{link_stand_in()}:{PLAIN['PATH']}",
+                "RUN_ANSIBLE_TIMEOUT": str(LONGEST_RUN),
+            },
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
             text=True,
-            start_new_session=True,
         )
 
     def run(self, text: str) -> Outcome:
         """Run a command as the operator's shell does."""
         self.note(f"$ {text}")
-        process, lines = self.start_shell(text), []
-
-        def end() -> None:
-            with contextlib.suppress(ProcessLookupError):
-                os.killpg(process.pid, signal.SIGKILL)
-
-        limit = threading.Timer(LONGEST_RUN, end)
-        limit.start()
-        try:
-            with process.stdout:
-                for line in process.stdout:
-                    lines.append(line)
-                    self.note(f"  | {line.rstrip()}")
-            return Outcome(process.wait(), "".join(lines))
-        finally:
-            limit.cancel()
-            end()
+        lines = []
+        with self.start_shell(text) as process:
+            for line in process.stdout:
+                lines.append(line)
+                self.note(f"  | {line.rstrip()}")
+        return Outcome(process.returncode, "".join(lines))
 
     def try_play(self, playbook: str, **variables: object) -> Outcome:
         return self.run(shlex.join(self.scenario.command((f"aurora.cluster.{playbook}",), variables)))

@@ -20,4 +20,5 @@ def ask(directory: str, files: list[int], **wanted: object) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(ask(os.path.dirname(sys.argv[0]), [0, 1, 2], command=sys.argv, cwd=os.getcwd(), env=dict(os.environ)))
+    run = {"command": sys.argv, "cwd": os.getcwd(), "env": dict(os.environ)}
+    sys.exit(ask(os.path.dirname(sys.argv[0]), [0, 1, 2], timeout=int(os.getenv("RUN_ANSIBLE_TIMEOUT", "0")), **run))

@@ -80,7 +80,13 @@ def run_ansible(
         return subprocess.CompletedProcess(words, status, stdout.read(), stderr.read())
 
 
-if __name__ == "__main__":
+@functools.cache
+def link_stand_in() -> str:
+    """Return a directory for PATH, whose ansible-playbook asks this process's server. RUN_ANSIBLE_TIMEOUT limits its seconds."""
     programs = _server(os.getpid())
     Path(programs, "ansible-playbook").symlink_to(HERE / "ansible_client.py")
-    sys.exit(subprocess.call(sys.argv[1:], env={**os.environ, "PATH": f"{programs}:{os.environ['PATH']}"}))
+    return programs
+
+
+if __name__ == "__main__":
+    sys.exit(subprocess.call(sys.argv[1:], env={**os.environ, "PATH": f"{link_stand_in()}:{os.environ['PATH']}"}))
