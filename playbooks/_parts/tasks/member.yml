@@ -2,7 +2,7 @@
 # One member's turn, by the entry point `_run_step` of its role, or _turn. After a failure, no other member has a turn.
 - name: Update the member and report any failure
   block:
-    - name: Move the member's state aside
+    - name: Check whether the member must give up its state
       ansible.builtin.include_role:
         name: aurora.cluster._common
         tasks_from: set_aside
