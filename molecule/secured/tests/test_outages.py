@@ -6,7 +6,7 @@ from __future__ import annotations
 import pytest
 from conftest import CLUSTER, ONE, SECRETS, SECRETS_DIRECTORY, USER
 from outages import workload
-from outages.cluster import Cluster, require
+from outages.cluster import LONGEST_RUN, Cluster, require
 from outages.draw import read_story
 from outages.rounds import Round, find_problem
 
@@ -16,7 +16,9 @@ class OperatorsCluster(Cluster):
         return SECRETS["operator"]
 
     def start_shell(self, text):
-        return USER.start("setsid", "sh", "-c", text, ANSIBLE_VAULT_PASSWORD_FILE="vault_password")
+        return USER.start(
+            "setsid", "timeout", str(LONGEST_RUN), "sh", "-c", text, ANSIBLE_VAULT_PASSWORD_FILE="vault_password"
+        )
 
 
 @pytest.fixture(scope="module")
