@@ -142,3 +142,11 @@ def test_a_leading_scheduler_that_mesos_does_not_know_does_not_serve():
     with daemon({"/leaderhealth": (200, {}), "/vars.json": (200, {"framework_registered": 0})}) as port:
         answer = ask.ask("aurora_scheduler", "127.0.0.1", [port])
     assert (answer["mode"], answer["healthy"]) == ("leader", False)
+
+
+@pytest.mark.parametrize(
+    ("state", "healthy"), [("STORAGE_PREPARED", True), ("PREPARING_STORAGE", False), ("DEAD", False)]
+)
+def test_a_scheduler_that_cannot_open_its_log_does_not_serve(state, healthy):
+    with daemon({"/leaderhealth": (503, {}), "/vars.json": (200, {f"scheduler_lifecycle_{state}": 1})}) as port:
+        assert ask.ask("aurora_scheduler", "127.0.0.1", [port], library_port=port)["healthy"] == healthy
