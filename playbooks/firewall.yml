@@ -21,4 +21,7 @@
     - name: Configure the firewall
       ansible.builtin.include_role:
         name: aurora.cluster.firewall
-        tasks_from: "{{ 'main' if 'firewall_enabled' | aurora.cluster._read else 'absent' }}"
+        tasks_from: "{{ __entry_point }}"
+      # Without a loop, Ansible would give all machines the entry point of the first.
+      loop: ["{{ 'main' if 'firewall_enabled' | aurora.cluster._read else 'absent' }}"]
+      loop_control: {loop_var: __entry_point}

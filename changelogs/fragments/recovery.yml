@@ -7,3 +7,9 @@ bugfixes:
   - restore - it restores the registry if most masters have started again without their state.
   - zookeeper - a server that has lost its data no longer votes, so two such servers cannot overwrite the third.
   - status - a backup that the user cannot read is no longer reported as overdue.
+  - backup - it refuses a leader whose files are damaged. Such backups could not be restored, and pushed good ones out of ``backup_keep``.
+  - restore - an ensemble outside ``restore_components`` keeps its state if a majority of its members has the state.
+  - zookeeper - a server starts after a full disk or a power cut has left an empty transaction log.
+  - zookeeper - the playbook refuses new client ports that would cut the masters and schedulers off.
+  - aurora_scheduler - a scheduler that cannot open its log no longer counts as a healthy follower.
+  - firewall - if ``firewall_enabled`` differs between machines, the playbook no longer applies one machine's value to all.

@@ -11,6 +11,7 @@ release_summary: |
   - A second ``aurora job revert`` could spread a withdrawn canary to all instances.
   - ``status`` reported a master without its registry as healthy, and ``drain`` could report success while tasks still ran.
   - A run that was resumed with ``--start-at-task`` could remove the machines' names from the hosts files.
+  - If ``firewall_enabled`` was set for only some machines, the playbook ``firewall`` could remove their firewall.
   - A sample inventory for a cloud could list the machines of another cluster with the same name.
 
   ``status`` now names the cause of an outage and its remedy. Jobs can ship their code, and the secrets can be in git.

@@ -13,8 +13,11 @@
     - name: Update the member
       ansible.builtin.include_role:
         name: aurora.cluster.{{ _run_component }}
-        tasks_from: "{{ 'configure' if inventory_hostname in __aurora_cluster_plan.recovery.unstarted[_run_component] | default([]) else __member_step }}"
+        tasks_from: "{{ __entry_point }}"
         rolespec_validate: false # preflight has
+      # Without a loop, Ansible would give all machines the entry point of the first.
+      loop: ["{{ 'configure' if inventory_hostname in __aurora_cluster_plan.recovery.unstarted[_run_component] | default([]) else __member_step }}"]
+      loop_control: {loop_var: __entry_point}
       vars:
         __member_step: "{{ '_turn' if __reconfigured or _run_step | default('main') == 'main' else _run_step }}"
         __reconfigured: "{{ _run_component in __aurora_cluster_plan.recovery.reconfigured | default([]) }}"

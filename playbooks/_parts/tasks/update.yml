@@ -101,13 +101,12 @@
     - name: Start, restart and check the components
       ansible.builtin.include_role:
         name: aurora.cluster.{{ __component }}
-        tasks_from: "{{ __entry }}"
+        tasks_from: "{{ __turn.1 }}"
         rolespec_validate: false # preflight has
       loop: "{{ __aurora_cluster_next_step.entries }}"
       loop_control: {loop_var: __turn}
       vars:
         __component: "{{ __turn.0 }}"
-        __entry: "{{ __turn.1 }}"
 
     - name: Check all units of the cluster on the machine
       aurora.cluster.component_units:
