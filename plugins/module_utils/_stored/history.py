@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import contextlib
 import os
+import time
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -14,6 +15,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._stored import leve
 METADATA = b"0000000000"  # the key of a replica's status; an entry of the log has its position plus 1
 VOTING = b"\x08\x01"  # the status, after the record's type and length
 ELECTION_ENTRIES = 2  # what the first leader may have written before a majority stored anything
+FLUSH = 2  # seconds by which the disk of a serving ZooKeeper may lag
 
 
 @dataclass
@@ -94,3 +96,13 @@ def read_history(component: str, directories: list[str]) -> History:
             # A running daemon may have replaced a file meanwhile.
             return _read_member(component, directories) if history.damaged else history
     return History()
+
+
+def find_missing_logs(history: History, directories: list[str], served: int) -> str:
+    """Return the logs of a ZooKeeper server if they lack a zxid that it has served, as after their deletion; otherwise ""."""
+    begins_epoch = served % 2**32 == 0  # such a zxid belongs to no transaction
+    if history.votes is None or begins_epoch or history.position >= served:
+        return ""
+    time.sleep(FLUSH)
+    later = read_history("zookeeper", directories)
+    return "" if later.votes is None or later.position >= served else str(Path(directories[-1], "version-2/log.*"))

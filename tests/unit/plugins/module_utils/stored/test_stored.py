@@ -14,7 +14,11 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils._stored.agent import list_running_tasks
-from ansible_collections.aurora.cluster.plugins.module_utils._stored.history import History, read_history
+from ansible_collections.aurora.cluster.plugins.module_utils._stored.history import (
+    History,
+    find_missing_logs,
+    read_history,
+)
 
 COMPONENT = {**dict.fromkeys(("logged", "compacted", "compressed"), "mesos_master"), "initialised": "aurora_scheduler"}
 
@@ -65,6 +69,14 @@ def test_a_damaged_file_is_named(samples, path, content):
     (samples / "zookeeper/version-2/log.200000001").write_bytes(b"ZKLG".ljust(16, b"\0"))  # only the last may be empty
     (samples / path).write_bytes(content)
     assert (samples / path).match(read(samples, path).damaged)
+
+
+def test_logs_that_were_deleted_under_a_running_server_are_missed(samples, monkeypatch):
+    monkeypatch.setattr("time.sleep", lambda _seconds: None)
+    whole, directories = read(samples, "zookeeper"), [str(samples / "zookeeper")]
+    assert find_missing_logs(whole, directories, whole.position) == find_missing_logs(whole, directories, 2**33) == ""
+    (samples / "zookeeper/version-2/log.100000001").unlink()
+    assert find_missing_logs(read(samples, "zookeeper"), directories, whole.position).endswith("version-2/log.*")
 
 
 def check_logs(*directories):
