@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import datetime
+import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from enum import IntEnum, auto
@@ -40,6 +41,8 @@ class Kind(IntEnum):
 
 # A daemon also shows these when another machine is at fault.
 SYMPTOMS = (Kind.FAILS, Kind.IDLE)
+# No restart ends this error of ZooKeeper. The survivor of a lost majority has it too, and must keep its state.
+AHEAD = re.compile(r"Leaders epoch, \w+ is less than accepted epoch")
 
 
 @dataclass(frozen=True)
@@ -115,7 +118,12 @@ def _judge_unit(unit: str, seen: Mapping[str, Any], answer: Mapping[str, Any] | 
 
 
 def _find_unit_faults(
-    component: str, host: str, seen: Mapping[str, Any], answer: Mapping[str, Any] | None, errors: Mapping[str, Any]
+    component: str,
+    host: str,
+    seen: Mapping[str, Any],
+    answer: Mapping[str, Any] | None,
+    errors: Mapping[str, Any],
+    majority_lost: bool,
 ) -> Iterator[Fault]:
     expired = list_expired(component, seen)
     if component == "cluster_monitoring":  # a restore renews only the other certificates
@@ -131,6 +139,8 @@ def _find_unit_faults(
         error = errors.get(unit, {}) if kind in SYMPTOMS else {}
         if error.get("unreadable") and component in ENSEMBLES:
             kind, words = Kind.LOST, "cannot read its state"
+        elif AHEAD.search(error.get("line", "")) and not majority_lost:
+            kind, words = Kind.LOST, "has a state that its leader does not accept"
         yield Fault(host, kind, f"{unit.removesuffix('.service')} {words}{_quote(error)}", component)
 
 
@@ -187,6 +197,7 @@ def find_faults(
     faults += find_cuts(tried, answers)
     out = {fault.host for fault in faults}
     for component, seen_by_host in looks.items():
+        majority_lost = component in losses and losses[component].majority_lost
         for host, seen in seen_by_host.items():
             if host in out:
                 continue
@@ -194,7 +205,8 @@ def find_faults(
             if lost := _find_loss(component, host, seen, losses.get(component), errors):
                 faults.append(lost)
             else:
-                faults += _find_unit_faults(component, host, seen, answers.get(component, {}).get(host), errors)
+                answer = answers.get(component, {}).get(host)
+                faults += _find_unit_faults(component, host, seen, answer, errors, majority_lost)
     for host in looks["zookeeper"]:
         if not faults and "/aurora" in raw(hostvars, host).get("_common_acls", {}).get("closed", []):
             text = "a run was left unfinished: the ACL of the znode /aurora, where services announce themselves, is not set"

@@ -108,7 +108,7 @@ def advise_restore(
     if not sources:
         return []
     if not all(sources.values()):
-        components = ",".join(sources)
+        components = ",".join(component for component, survivor in sources.items() if not survivor)
         command = write_command(
             "restore", restore_from=backup, restore_components=components, aurora_cluster_confirm=cluster
         )

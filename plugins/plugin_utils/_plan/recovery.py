@@ -151,8 +151,11 @@ def needs_backup(component: str, looks: Looks, group: list[str]) -> bool:
 
     An empty member does not vote until it has copied the state, so a majority with state is enough.
     """
+    loss = judge_ensemble(component, looks, group)
+    if component != "mesos_master" and loss.majority_lost and loss.newest:
+        return False  # the survivor has newer jobs than the backup
     holding = [host for host in group if looks.get(host, {}).get("state")]
-    return len(holding) < resize.majority(len(group)) or judge_ensemble(component, looks, group).majority_lost
+    return len(holding) < resize.majority(len(group)) or loss.majority_lost
 
 
 def _check_gone(looks: dict[str, Looks], groups: Groups, request: Request) -> list[str]:

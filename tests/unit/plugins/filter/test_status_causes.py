@@ -153,6 +153,7 @@ def test_the_last_error_is_the_daemons_own_since_its_start(journal, line, unread
 
 def test_without_a_survivor_only_the_lost_ensemble_returns_to_the_backup():
     faults = [Fault(host, Kind.LOST, "", "zookeeper") for host in GROUP]
+    faults += [Fault(host, Kind.LOST, "", "aurora_scheduler") for host in "ab"]
     [step] = remedies.advise_restore(faults, GROUPS, {}, "example", "/backups/last")
     assert "-e restore_from=/backups/last -e restore_components=zookeeper -e" in step
 
@@ -170,3 +171,10 @@ def test_the_ports_between_servers_are_tried_if_a_server_finds_no_leader(cluster
     put(cluster, "c", "zookeeper", mode)
     servers = answers.list_members_to_reach(cluster, GROUPS, "a", GROUP)["zookeeper"]
     assert [server.get("peer_ports") for server in servers] == [ports] * 3
+
+
+def test_a_server_with_an_epoch_above_its_leaders_joins_again(cluster):
+    put(cluster, "c", "zookeeper")
+    error = select_error("java.io.IOException: Leaders epoch, 6 is less than accepted epoch, 9", 1)
+    cluster["c"][answers.OUTAGE]["errors"]["zookeeper.service"] = error
+    assert [command.split()[-1] for command in diagnose(cluster)[1]] == ["restart_reinit=c"]

@@ -225,3 +225,10 @@ def test_an_emptied_zookeeper_starts_without_data_only_if_it_held_no_jobs(kind, 
 def test_an_emptied_zookeeper_needs_a_confirmation_if_no_scheduler_was_inspected(confirmed, turn):
     turns, _orders, refused = plan({ZOOKEEPER: [emptied(ZOOKEEPER)] * 3, SCHEDULER: []}, confirmed=confirmed)
     assert (turns, "aurora_cluster_confirm" in refused) == ([turn] * 3, not confirmed)
+
+
+@pytest.mark.parametrize(("chosen", "sources"), [([MASTER], {ZOOKEEPER: "a"}), ([ZOOKEEPER, MASTER], {})])
+def test_a_survivor_keeps_its_jobs_when_another_ensemble_needs_the_backup(chosen, sources):
+    servers = [holder(ZOOKEEPER, "none"), emptied(ZOOKEEPER), emptied(ZOOKEEPER)]
+    _turns, orders, refused = plan({ZOOKEEPER: servers, MASTER: [damaged(MASTER)] * 3}, "restore", components=chosen)
+    assert (orders.sources, refused) == (sources, "")
