@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from ansible_collections.aurora.cluster.plugins.module_utils._jobs import saved
 from ansible_collections.aurora.cluster.plugins.module_utils._logins import remove_logins, show_address
+from ansible_collections.aurora.cluster.plugins.module_utils._look.firewall import match_rules
 from ansible_collections.aurora.cluster.plugins.plugin_utils import _former_filters
 from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing import (
     announcements,
@@ -243,6 +244,7 @@ class FilterModule(Filters):
             "_zookeeper_logins": common.choose_zookeeper_logins,
             "_accept_rules": firewall.format_accept_rules,
             "_machine_addresses": firewall.list_addresses,
+            "_match_rules": match_rules,
             "_local_machines": local.describe_machines,
             "_local_processes": local.describe_processes,
             "_name_local_processes": local.name_processes,

@@ -225,10 +225,12 @@ def add_users(_name: str, *words: str) -> int:
 
 
 def nft(_name: str, *words: str) -> int:
-    """Keep whether there are rules, and no rule."""
+    """Keep the text of the loaded file, and filter nothing."""
     rules = HERE / "rules"
+    if "--check" in words:
+        return 0
     if "--file" in words:
-        rules.touch()
+        rules.write_text(Path(words[-1]).read_text())
     elif not rules.exists():
         sys.stderr.write("Error: No such file or directory\n")
         return 1
@@ -236,6 +238,8 @@ def nft(_name: str, *words: str) -> int:
         rules.unlink()
     elif "--json" in words:
         print('{"nftables": []}')
+    else:
+        print(rules.read_text())
     return 0
 
 

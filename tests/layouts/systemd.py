@@ -18,6 +18,7 @@ from layouts import daemons
 UNITS = Path("/etc/systemd/system")
 RUNNING = Path("/run/layouts/units")
 WANTED = UNITS / "multi-user.target.wants"
+FIREWALL = "aurora-cluster-firewall.service"
 
 
 def state(unit: str) -> dict[str, str]:
@@ -181,6 +182,8 @@ def control(_name: str, *words: str) -> int:
                 if not asked or name in asked:
                     print(value if "--value" in options else f"{name}={value}")
         return 0
+    if verb == "try-reload-or-restart" and units == [FIREWALL] and state(FIREWALL)["ActiveState"] == "active":
+        return reload(FIREWALL)
     if verb in QUIET:
         return 0
     if verb == "kill":

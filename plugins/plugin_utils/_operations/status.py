@@ -37,7 +37,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.summary
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.deployed_secrets import describe_other_secrets
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.difference import archive_version
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.firewalls import OPEN
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.firewalls import UNSAFE
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import find_losses
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import cluster_plan
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import REFUSED, SAME
@@ -307,7 +307,7 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
         if state not in ("running", "unreachable")
         and (cluster_units(host, groups, hostvars) != ["ssh"] or state != before[3])
     }
-    open_ports = [f"{row['host']}: firewall: {OPEN}" for row in plan["firewalls"] if row["reason"] == OPEN]
+    open_ports = [f"{row['host']}: firewall: {row['reason']}" for row in plan["firewalls"] if row["reason"] in UNSAFE]
     other_secrets = describe_other_secrets(hostvars, groups, hosts[0]) if hosts else ""
     no_exporter = plan["node_exporters"]["missing"]
     unsecured, secure_it = half_secured(groups, hostvars)

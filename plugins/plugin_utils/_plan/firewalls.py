@@ -7,10 +7,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.aurora.cluster.plugins.module_utils._look.firewall import describe_file
+from ansible_collections.aurora.cluster.plugins.module_utils._look.firewall import ALTERED, describe_file
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import MACHINE, raw
 
 OPEN = "the rules are not loaded, so every port is open"
+UNSAFE = (OPEN, ALTERED)  # the reasons that make a cluster unhealthy
 
 
 def compare_firewall(seen: Mapping[str, Any], files: Mapping[str, Mapping[str, str]]) -> dict[str, str] | None:
@@ -21,6 +22,8 @@ def compare_firewall(seen: Mapping[str, Any], files: Mapping[str, Mapping[str, s
         state, reason = "install", "firewall_enabled is set, but the firewall is not installed"
     elif not seen["loaded"]:
         state, reason = "start", OPEN
+    elif seen["altered"]:
+        state, reason = "repair", ALTERED
     elif differing:
         state, reason = "repair", f"differs from the inventory: {', '.join(differing)}"
     elif not seen["active"]:

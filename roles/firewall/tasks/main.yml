@@ -31,14 +31,16 @@
 
 - name: Check whether the rules need updating
   ansible.builtin.copy:
-    content: "{{ lookup('ansible.builtin.template', 'firewall.nft.j2') }}"
+    content: "{{ __wanted }}"
     dest: "{{ __firewall_rules }}"
     owner: root
     group: root
     mode: "0600"
   check_mode: true
+  vars:
+    __wanted: "{{ lookup('ansible.builtin.template', 'firewall.nft.j2') }}"
   register: __firewall_compared
-  changed_when: __firewall_compared.changed or __firewall_table.rc != 0
+  changed_when: __firewall_compared.changed or __firewall_table.rc != 0 or not __firewall_table.stdout | aurora.cluster._match_rules(__wanted)
 
 - name: Update the rules
   ansible.builtin.include_tasks: _change.yml

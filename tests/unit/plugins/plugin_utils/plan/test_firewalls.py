@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.action.machine_info import wants_firewall
-from ansible_collections.aurora.cluster.plugins.module_utils._look.firewall import describe_file
+from ansible_collections.aurora.cluster.plugins.module_utils._look.firewall import ALTERED, describe_file, match_rules
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.status import cluster_status
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.firewalls import compare_firewall
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_of_plays import list_firewalls_to_update
@@ -13,7 +13,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import c
 
 WANTED = {"/rules": {"content": "drop\n", "mode": "0600"}, "/unit": {"content": "[Unit]\n", "mode": "0644"}}
 FILES = {"/rules": describe_file(b"drop\n", 0o100600, 0, 0), "/unit": describe_file(b"[Unit]\n", 0o100644, 0, 0)}
-RUNNING = {"files": FILES, "loaded": True, "active": True, "enabled": True}
+RUNNING = {"files": FILES, "loaded": True, "altered": False, "active": True, "enabled": True}
 
 
 def test_a_firewall_that_matches_needs_no_change():
@@ -26,6 +26,7 @@ def test_a_firewall_that_matches_needs_no_change():
         ({"files": {}, "loaded": False, "active": False, "enabled": False}, "install", "not installed"),
         ({"loaded": False, "active": False}, "start", "every port is open"),
         ({"loaded": False}, "start", "every port is open"),
+        ({"altered": True}, "repair", "ports may be open"),
         ({"active": False}, "start", "not running"),
         ({"enabled": False}, "repair", "at boot"),
         ({"files": {"/rules": FILES["/rules"]}}, "repair", "inventory: /unit"),
@@ -77,12 +78,53 @@ def test_plan_and_status_show_a_change_and_nothing_else(change):
     assert ("Plan" in dict(status["facts"])) == (change is None)
 
 
-@pytest.mark.parametrize(("seen", "healthy"), [({"loaded": False}, False), ({"enabled": False}, True)])
-def test_a_cluster_whose_ports_are_open_is_unhealthy(seen, healthy):
+@pytest.mark.parametrize(
+    ("seen", "problem"),
+    [
+        ({"loaded": False}, "the rules are not loaded, so every port is open"),
+        ({"altered": True}, ALTERED),
+        ({"enabled": False}, ""),
+    ],
+)
+def test_a_cluster_whose_ports_are_open_is_unhealthy(seen, problem):
     machine = {
         "_common_machine": {"firewall": compare_firewall({**RUNNING, **seen}, WANTED)},
         "__aurora_cluster_daemons": {"stdout_lines": ["active"]},
         "__aurora_cluster_state": {"problems": [], "members": {}, "agents": [], "tasks": []},
     }
     problems = cluster_status({"aurora_cluster": ["a"]}, {"a": machine}, [])["problems"]
-    assert problems == ([] if healthy else ["a: firewall: the rules are not loaded, so every port is open"])
+    assert problems == ([f"a: firewall: {problem}"] if problem else [])
+
+
+WRITTEN = """# Written by Ansible
+table inet aurora_cluster
+delete table inet aurora_cluster
+table inet aurora_cluster {
+  chain input {
+    type filter hook input priority filter; policy drop;
+    iif lo accept
+    ip saddr 192.0.2.1/32 accept
+    tcp dport 8081 drop
+  }
+}
+"""
+RULES = '\t\tiif "lo" accept\n\t\tip saddr 192.0.2.1 accept\n\t\ttcp dport 8081 drop\n'
+CHAIN = "\tchain input {\n\t\ttype filter hook input priority filter; policy drop;\n" + RULES + "\t}\n"
+LISTED = "table inet aurora_cluster {\n" + CHAIN + "}"
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        pytest.param(RULES, "", id="flushed"),
+        pytest.param(CHAIN, "", id="deleted chain"),
+        pytest.param(CHAIN, f"\tflags dormant\n\n{CHAIN}", id="dormant"),
+        pytest.param(RULES, f"\t\taccept\n{RULES}", id="added rule"),
+        ("tcp dport 8081 drop", ""),
+        ("8081 drop", "8081 accept"),
+        ("policy drop", "policy accept"),
+    ],
+)
+def test_a_change_within_the_loaded_table_is_noticed(old, new):
+    assert match_rules(LISTED, WRITTEN)
+    assert not match_rules(LISTED.replace(old, new), WRITTEN)
