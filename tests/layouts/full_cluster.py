@@ -40,7 +40,11 @@ class FullCluster:
         groups = {}
         for group, names in members.items():
             groups[group] = {"hosts": {name: {"ansible_host": self.addresses[name]} for name in names}}
-        self.inventory.write_text(json.dumps({"aurora_cluster": {"vars": SETTINGS | settings, "children": groups}}))
+        inventory = {
+            "all": {"vars": {"aurora_cluster_name": "example"}},
+            "aurora_cluster": {"vars": SETTINGS | settings, "children": groups},
+        }
+        self.inventory.write_text(json.dumps(inventory))
 
     def run_command(self, machine: str, command: str) -> str:
         """Run a command on a machine, and return its output."""

@@ -57,16 +57,17 @@ def list_tasks(said, host):
     return [title for title, results in tasks if re.search(rf"^(ok|changed): \[{host}\]", results, re.MULTILINE)]
 
 
-def test_plan_and_status(full):
-    """The machines stay empty, because a deployment takes too long for CI. Each playbook that deploys begins with the plays of `plan`."""
+def test_playbooks_on_empty_machines(full):
+    """Two deployments take too long for CI, so `site` runs the agents' plays in check mode. It begins with the plays of `plan`."""
     counts = []
     for agents in (FEW, MORE):
         shutil.rmtree(full.home / ".secrets", ignore_errors=True)  # so that both runs take the same tasks
         full.write_inventory(agents)
-        done, reads = count_reads(full, "plan", "aurora.cluster.status")
+        done, reads = count_reads(full, "balancer_absent", "aurora.cluster.status")
         assert "TASK [Combine the results]" in done.stdout, done.stdout[-3000:]
-        assert re.search(r"^firewall .* install", done.stdout, re.MULTILINE)
-        counts.append(reads)
+        said, reads_of_site = play(full, "site", "--check", "--tags", "mesos_slave")
+        assert re.search(r"^firewall .* install", said, re.MULTILINE)
+        counts.append(reads + reads_of_site)
     assert counts[0]
     assert counts[1] - counts[0] == {}, HELP
 
@@ -111,6 +112,9 @@ def test_site_repairs_each_firewall_that_differs(full):
     for agent in MORE:
         full.run_command(agent, "nft list table inet aurora_cluster && systemctl is-active aurora-cluster-firewall")
         assert full.run_command(agent, f"cat {RULES}") == wanted
+    full.run_command("agent1", f"grep -v accept {RULES} >/tmp/flushed && nft --file /tmp/flushed")
+    assert "the loaded rules differ" in play(full, "site")[0]
+    assert "iif lo accept" in full.run_command("agent1", "nft list table inet aurora_cluster")
     # What preflight saw is out of date when the last playbook runs.
     play(full, "plan", "aurora.cluster.hosts_absent", "aurora.cluster.hosts")
     assert full.run_command("agent2", f"cat {RULES}") == wanted
@@ -131,7 +135,8 @@ def test_without_hosts_files(full):
     assert play(full, "plan")[1] - few == {}, HELP
 
 
-def count_in_every_playbook(agents):
+def count_in_every_playbook(agents, failures):
+    """Go on after a failure, because a run takes long."""
     cluster, found = FullCluster(agents), Counter()
     try:
         cluster.write_inventory(agents)
@@ -139,8 +144,11 @@ def count_in_every_playbook(agents):
             newest = max(cluster.home.glob("backups/*"), default="")
             options = f"{run.arguments} {run.secured}".replace("AGENT", "agent1").replace("NEWEST", str(newest))
             done, reads = count_reads(cluster, playbook, *options.split())
-            assert done.returncode == 0 or run.refuses, done.stdout[-3000:]
-            assert crashes(done.stdout + done.stderr) == []
+            # The pretended scheduler has no port with TLS.
+            refusal = "no scheduler accepted the settings" if playbook == "client_settings" else run.refuses
+            said = done.stdout + done.stderr
+            if crashes(said) or (done.returncode and not (refusal and refusal in " ".join(said.split()))):
+                failures.append(f"{playbook} with {len(agents)} agents: {said[-3000:]}")
             found.update({f"{playbook}: {task}": count for task, count in reads.items()})
     finally:
         cluster.remove()
@@ -150,6 +158,7 @@ def count_in_every_playbook(agents):
 @pytest.mark.operation
 def test_every_playbook(clusters):
     remove_all(clusters)
-    few, more = count_in_every_playbook(FEW), count_in_every_playbook(MORE)
+    failures = []
+    few, more = count_in_every_playbook(FEW, failures), count_in_every_playbook(MORE, failures)
     assert few
-    assert more - few == {}, HELP
+    assert (failures, more - few) == ([], {}), "\n".join([*failures, HELP, *(more - few)])

@@ -28,8 +28,13 @@
   register: __aurora_cluster_lock
   when: hostvars[ansible_play_hosts | first].__aurora_cluster_first_lock.refusal | default('') | length == 0
 
+- name: Collect the machines' answers
+  ansible.builtin.set_fact:
+    __aurora_cluster_lock_refusals: "{{ ansible_play_hosts | aurora.cluster._lock_refusals(hostvars) }}"
+  run_once: true
+
 - name: Fail if another run holds the lock
   ansible.builtin.include_tasks: refuse.yml
   vars:
-    _run_refusals: "{{ ansible_play_hosts | aurora.cluster._lock_refusals(hostvars) }}"
+    _run_refusals: "{{ __aurora_cluster_lock_refusals }}"
   when: _run_refusals | length > 0

@@ -6,6 +6,8 @@
   # Those of `removed_anywhere` may be on a machine outside their group. The inventory need not name the machine of monitoring.
   loop: "{{ _run_removed_components | select('in', group_names + _run_removed_anywhere | default(['cluster_monitoring'])) }}"
   check_mode: false
+  vars:
+    _common_removing: true
 
 - name: Check which packages are needed by other packages
   aurora.cluster.software_absent:

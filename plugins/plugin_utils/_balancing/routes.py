@@ -20,6 +20,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader i
     read,
     split_list,
 )
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.shared import compute_once
 
 GROUP, ROUTES = "cluster_balancer", "cluster_balancer_routes"
 ANY_HOST = "*"
@@ -197,7 +198,10 @@ def list_tcp_clients(hostvars: Any, groups: Groups) -> list[str]:
     """The filter _tcp_clients: return the addresses of the cluster's machines, if a TCP route needs them."""
     if not any(route["listen"] for route in cluster_routes(hostvars, groups)):
         return []
-    machines = groups.get("aurora_cluster", [])
+    return compute_once(_list_all_addresses, groups.get("aurora_cluster", []), hostvars)
+
+
+def _list_all_addresses(machines: list[str], hostvars: Any) -> list[str]:
     return sorted({address for host in machines for address in list_addresses(host, hostvars[host])})
 
 

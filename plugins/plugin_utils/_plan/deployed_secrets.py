@@ -42,6 +42,10 @@ class Witnesses:
     def list_members(self, components: Iterable[str]) -> list[str]:
         return [*dict.fromkeys(host for component in components for host in self.groups.get(component, []))]
 
+    def list_candidates(self) -> list[str]:
+        """Return the machines that are asked for their marks, whatever --limit says."""
+        return self.list_members(ENSEMBLES) or self.list_members(AGENTS)[:MOST_AGENTS]
+
     def list_signed_balancers(self) -> list[str]:
         """Return the balancers that get a certificate from the authority, which also works in a cluster that is not secured."""
         balancers = self.list_members(["cluster_balancer"])
@@ -55,20 +59,23 @@ class Witnesses:
         """Return the machines that are known to have secrets."""
         return [host for host in self.groups.get("aurora_cluster", []) if self.get_answer(host).get("has_secrets")]
 
-    def find_marks(self, components: Iterable[str]) -> list[tuple[str, secure.Mark]]:
+    def find_marks(self, components: Iterable[str], among: set[str] | None = None) -> list[tuple[str, secure.Mark]]:
         found = []
         for component in components:
             for host in self.groups.get(component, []):
+                if among and host not in among:
+                    continue
                 if mark := self.get_answer(host).get("marks", {}).get(component):
                     found.append((host, secure.read(mark)))
         return found
 
-    def choose_marks(self) -> list[tuple[str, secure.Mark]]:
+    def choose_marks(self, only_for: str) -> list[tuple[str, secure.Mark]]:
         """Return the marks of the ensembles. The agents' marks count only if all members were asked in vain."""
         if marks := self.find_marks(ENSEMBLES):
             return marks
         all_asked = all(host in self.asked or self.get_answer(host) for host in self.list_members(ENSEMBLES))
-        return self.find_marks(AGENTS) if all_asked else []
+        among = {only_for, *self.list_candidates()} if only_for else None
+        return self.find_marks(AGENTS, among) if all_asked else []
 
 
 def choose_directory(directory: str, only_looks: bool) -> str:
@@ -91,7 +98,7 @@ def list_witnesses(hostvars: Any, groups: Groups, source: Mapping[str, Any]) -> 
     known = Witnesses(hostvars, groups)
     hosts = [] if source["level"] == "tls" else known.list_signed_balancers()
     if source["level"] != "none" and not known.find_marks(ENSEMBLES):
-        hosts += known.list_members(ENSEMBLES) or known.list_members(AGENTS)[:MOST_AGENTS]
+        hosts += known.list_candidates()
     return [host for host in dict.fromkeys(hosts) if not known.get_answer(host)]
 
 
@@ -131,12 +138,18 @@ def _compare_issuers(store: Secrets, known: Witnesses) -> str:
     return ""
 
 
-def compare_secrets(hostvars: Any, groups: Groups, source: Mapping[str, Any], asked: Iterable[Any] = ()) -> str:
-    """The filter _compare_secrets: return why this controller must not change the cluster, or "". asked: the witnesses' results."""
+def compare_secrets(
+    hostvars: Any, groups: Groups, source: Mapping[str, Any], asked: Iterable[Any] = (), only_for: str = ""
+) -> str:
+    """The filter _compare_secrets: return why this controller must not change the cluster, or "".
+
+    asked: the witnesses' results.
+    only_for: the task's machine, if each machine runs the check. Then only this machine and the witnesses are compared.
+    """
     if source["replacing"]:
         return ""
     known, store = Witnesses(hostvars, groups, asked), Secrets(source["directory"], source["given"])
-    marks = [] if source["level"] == "none" else known.choose_marks()
+    marks = [] if source["level"] == "none" else known.choose_marks(only_for)
     if not marks and (silent := [host for host in known.asked if not known.get_answer(host)]):
         doubt = (
             f"Cannot check that this controller has the cluster's secrets, because {join_names(silent)} did not answer."

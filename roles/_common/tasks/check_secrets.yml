@@ -16,7 +16,9 @@
   ansible.builtin.fail:
     msg: Nothing has been changed. {{ __other_secrets }}
   vars:
-    __other_secrets: "{{ hostvars | aurora.cluster._compare_secrets(groups, _common_secrets_source, _common_witnesses.results | default([])) }}"
+    __other_secrets: "{{ hostvars | aurora.cluster._compare_secrets(groups, _common_secrets_source, __answers, __only_for) }}"
+    __answers: "{{ _common_witnesses.results | default([]) }}"
+    __only_for: "{{ '' if _common_check_once | default(false) else inventory_hostname }}"
   when: __other_secrets | length > 0
   run_once: "{{ _common_check_once | default(false) }}"
   tags: [always]

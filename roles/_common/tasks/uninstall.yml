@@ -4,6 +4,8 @@
   aurora.cluster.component_files:
     role: "{{ _common_about.component }}"
     state: absent
+  vars:
+    _common_removing: true
 
 - name: "Delete the state of {{ _common_about.title }}"
   aurora.cluster.data_absent:

@@ -104,7 +104,7 @@ __cluster_balancer_values:
   frontend_lines: "{{ 'cluster_balancer_frontend_lines' | aurora.cluster._read }}"
   backend_lines: "{{ 'cluster_balancer_backend_lines' | aurora.cluster._read }}"
 __cluster_balancer_watched:
-  - "{{ hostvars | aurora.cluster._watcher_settings(groups) }}"
+  - "{{ {} if _common_removing is defined else hostvars | aurora.cluster._watcher_settings(groups) }}" # a removal runs on every machine
   - program: "{{ cluster_balancer_program }}"
     stop_wait: "{{ 'cluster_balancer_stop_wait' | aurora.cluster._read if groups['cluster_balancer'] | default([]) | length > 1 else 0 }}"
 

@@ -3,7 +3,7 @@
 - name: Manage the cluster's entries in the other machines' hosts files
   aurora.cluster.hosts_file:
     block: "{{ hosts_block }}"
-    entries: "{{ __hosts_entries if __hosts_entries is defined else __hosts_wanted }}"
+    entries: "{{ __hosts_entries if __hosts_entries is defined else lookup('ansible.builtin.vars', '__hosts_wanted') }}"
     keep_reached_by: "{{ __hosts_settings }}"
     format: "{{ hosts_format }}"
     loopback: "{{ hosts_loopback }}"

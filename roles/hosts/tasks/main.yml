@@ -6,7 +6,7 @@
   aurora.cluster.hosts_file:
     block: "{{ hosts_block }}"
     # The fact only saves time. It is missing if its task was skipped or has failed.
-    entries: "{{ [] if hosts_state == 'absent' else __hosts_entries if __hosts_entries is defined else __hosts_wanted }}"
+    entries: "{{ [] if hosts_state == 'absent' else __hosts_entries if __hosts_entries is defined else lookup('ansible.builtin.vars', '__hosts_wanted') }}"
     keep_reached_by: "{{ __hosts_settings }}"
     state: "{{ hosts_state }}"
     format: "{{ hosts_format }}"

@@ -19,7 +19,8 @@ __cluster_monitoring_about:
     - path: "{{ __cluster_monitoring_directory }}/consoles"
   files:
     - path: "{{ __cluster_monitoring_directory }}/targets.json"
-      content: "{{ groups | aurora.cluster._monitored(hostvars, inventory_hostname, _common_tls) | to_nice_json }}"
+      # A removal runs on every machine, and needs only the path.
+      content: "{{ 'unused' if _common_removing is defined else groups | aurora.cluster._monitored(hostvars, inventory_hostname, _common_tls) | to_nice_json }}"
     - path: "{{ __cluster_monitoring_directory }}/grafana.json"
       template: grafana.json.j2
     - path: "{{ __cluster_monitoring_directory }}/consoles/cluster.html"

@@ -112,3 +112,12 @@ def test_the_authority_of_a_balancer_counts_in_a_cluster_that_is_not_secured(sto
     groups, second = {"cluster_balancer": ["front"]}, Secrets(f"{tmp_path}/second")
     assert compare_secrets(hostvars, groups, describe(store, "none")) == ""
     assert f"delete {tmp_path}/balancer.pem" in compare_secrets(hostvars, groups, describe(second, "none"))
+
+
+@pytest.mark.parametrize("differing", ["agent1", "agent7"])
+def test_the_check_of_one_agent_reads_only_itself_and_the_witnesses(store, differing):
+    groups = {"mesos_slave": [f"agent{number}" for number in range(10)]}
+    hostvars = {f"agent{number}": answer() for number in (0, 1, 2, 7)}  # reading another agent raises KeyError
+    assert compare_secrets(hostvars, groups, describe(store), only_for="agent7") == ""
+    hostvars[differing] = answer(mesos_slave=OTHER)
+    assert f"deployed on {differing}: " in compare_secrets(hostvars, groups, describe(store), only_for="agent7")
