@@ -25,6 +25,7 @@ COPIES = ipaddress.ip_network("198.18.0.0/16")  # only the simulated network has
 PING: dict[str, object] = {"tasks": [{"ansible.builtin.ping": {}}]}
 # Makes the certificates of the copies, as their first deployment would.
 CERTIFY: dict[str, object] = {
+    "hosts": "{{ 'aurora_cluster' | aurora.cluster.preloaded }}",  # or each task would load the filters
     "vars_files": [str(ROOT / "roles/_common/vars/main.yml")],
     "tasks": [{"ansible.builtin.assert": {"that": "_common_secrets.certificate | length > 0"}}],
 }
@@ -49,6 +50,7 @@ class Fleet:
         self.spares = [f"new-agent{number}" for number in range(spares)]
         self.cluster = FullCluster([MODEL, *self.spares])
         self.copies: list[str] = []
+        self.ssh = self.cluster.home / "answers"
 
     def close(self) -> None:
         self.cluster.remove()
@@ -60,6 +62,9 @@ class Fleet:
         cluster.run_command(MODEL, f"ip route add local {COPIES} dev lo")
         for machine in ("core", *self.spares):
             cluster.run_command(machine, f"ip route add {COPIES} via {cluster.addresses[MODEL]}")
+        # The program starts for each call, and is quicker without Python's site packages.
+        self.ssh.write_text(f'#!/bin/sh\nexec /usr/bin/python3 -IS "{ROOT}/tests/bench/ssh/answers.py" "$@"\n')
+        self.ssh.chmod(0o755)
         cluster.write_inventory([MODEL])
         self._prepare("aurora.cluster.site")
 
@@ -87,7 +92,7 @@ class Fleet:
         with tempfile.TemporaryDirectory() as answers, tempfile.TemporaryFile("w+") as output:
             environment = cluster.machines.make_environment() | {
                 "ANSIBLE_COLLECTIONS_PATH": str(ROOT / "collections"),
-                "ANSIBLE_SSH_EXECUTABLE": str(ROOT / "tests/bench/ssh/answers.py"),
+                "ANSIBLE_SSH_EXECUTABLE": str(self.ssh),
                 "ANSWERS": answers,
                 "MODEL": MODEL,
                 "MODEL_ADDRESS": cluster.addresses[MODEL],

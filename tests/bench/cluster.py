@@ -162,7 +162,9 @@ class Bench:
         began = time.monotonic()
         names = re.findall(r"^Host (\S+)\n\s+HostName (\S+)", (STATE / "ssh_config").read_text(), re.MULTILINE)
         hosts = "".join(f"{address} {name}\n" for name, address in names)
-        files = {path.name.partition("_")[0]: path for path in PACKAGES.glob("*.deb")}
+        # The directory keeps older versions, and the playbooks install the newest.
+        by_version = sorted(PACKAGES.glob("*.deb"), key=lambda path: [*map(int, re.findall(r"\d+", path.name))])
+        files = {path.name.partition("_")[0]: path for path in by_version}
         for name, role in MACHINES.items():
             added = sorted(packages[name] - before[name])
             if ours := [files[package] for package in added if package in files]:
