@@ -136,7 +136,7 @@ def test_without_hosts_files(full):
 
 
 def count_in_every_playbook(agents, failures):
-    """Go on after a failure, because a run takes long."""
+    """Continue after a failure, because a run takes long."""
     cluster, found = FullCluster(agents), Counter()
     try:
         cluster.write_inventory(agents)
