@@ -35,7 +35,7 @@
       when: not ansible_check_mode
 
     # Such backups would push the good ones out of backup_keep.
-    - name: Check that the leaders' files are whole
+    - name: Check that the leaders' files are not damaged
       ansible.builtin.include_tasks: _parts/tasks/refuse.yml
       vars:
         _run_refusals: "{{ groups | aurora.cluster.backup_sources(hostvars) | aurora.cluster._damaged_sources(hostvars) }}"
