@@ -13,3 +13,6 @@ bugfixes:
   - zookeeper - the playbook refuses new client ports that would cut the masters and schedulers off.
   - aurora_scheduler - a scheduler that cannot open its log no longer counts as a healthy follower.
   - firewall - if ``firewall_enabled`` differs between machines, the playbook no longer applies one machine's value to all.
+  - >-
+    The embedded Mesos ends a master or an upstream scheduler whose replicated log cannot write. After a full disk, such a member went on, and
+    lost all later writes at its next start. ``status`` warns of a log with this damage.

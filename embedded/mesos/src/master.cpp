@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // mesos-master: puts the master together in the order of Mesos' own main program.
+#include "failed_write.hpp"
 #include "launcher.hpp"
 #include <cerrno>
 #include <cstdio>
@@ -45,6 +46,7 @@ static mesos::log::Log* createLog(const FlagSet& flags, const OptionalString& zk
   auto& workDir = flags.get<OptionalString>("work_dir");
   if (workDir.isNone()) die("--work_dir is missing: the replicated_log registry needs it");
   makeDirectories(workDir.get(), "--work_dir");
+  exitOnFailedWrite();
   const String path = workDir.get() + "/replicated_log";
   const bool autoInitialize = flags.get<bool>("log_auto_initialize");
   const OptionalString prefix(String("registrar/"));

@@ -6,6 +6,7 @@ from __future__ import annotations
 import contextlib
 import os
 import pathlib
+import resource
 import signal
 import socket
 import subprocess
@@ -188,6 +189,20 @@ def test_three_replicas_keep_a_log(root, program, zookeeper, tmp_path):
     assert c.ask("append alone 1") == "TimeoutException: no answer from the replicated log in time"
     c.process.stdin.close()
     assert c.end() == (0, [])
+
+
+def test_a_replica_ends_at_a_failed_write_and_recovers(root, program, zookeeper, tmp_path):
+    def start(name):
+        return program(name, "ReplicatedLog", tmp_path / name, zookeeper, f"/full_{os.getpid()}")
+
+    a, b = (start(initialize(root, tmp_path / name).name) for name in "ab")
+    assert a.ask("elect") == "elected"
+    assert a.ask("append first 5").startswith("Position")
+    [file] = (tmp_path / "b").glob("*.log")
+    resource.prlimit(b.process.pid, resource.RLIMIT_FSIZE, (file.stat().st_size + 10, resource.RLIM_INFINITY))
+    assert a.ask("append torn 1").startswith("TimeoutException")
+    assert b.process.wait(30) == 1
+    assert start("b").ask("elect") == "elected"
 
 
 def test_a_log_can_be_let_go_and_opened_again(root, program, tmp_path):

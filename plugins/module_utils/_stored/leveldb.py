@@ -33,7 +33,10 @@ class Entry(NamedTuple):
 
 
 def _read_records(path: Path) -> Iterator[bytes]:
-    """Yield the records of a write-ahead log or a manifest."""
+    """Yield the records of a write-ahead log or a manifest. Raises ValueError if a record before the last is torn.
+
+    A replica that writes on after a full disk leaves such a file, and LevelDB drops the rest at its next start.
+    """
     parts: list[bytes] = []
     with path.open("rb") as stream:
         while block := stream.read(LOG_BLOCK):
@@ -41,7 +44,9 @@ def _read_records(path: Path) -> Iterator[bytes]:
             while at + LOG_HEADER.size <= len(block):
                 _checksum, length, kind = LOG_HEADER.unpack_from(block, at)
                 at += LOG_HEADER.size + length
-                if at > len(block) or not WHOLE <= kind <= LAST:
+                if at > LOG_BLOCK or kind > LAST:
+                    raise ValueError("a record is torn")
+                if at > len(block) or kind < WHOLE:  # a write that a crash has cut off, or padding
                     break
                 if kind in (WHOLE, FIRST):
                     parts = []

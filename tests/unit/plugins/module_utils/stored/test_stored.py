@@ -79,6 +79,15 @@ def test_logs_that_were_deleted_under_a_running_server_are_missed(samples, monke
     assert find_missing_logs(read(samples, "zookeeper"), directories, whole.position).endswith("version-2/log.*")
 
 
+def test_a_torn_record_is_damage_only_if_the_replica_wrote_on(samples):
+    log = samples / "logged/replicated_log/000004.log"
+    whole = log.read_bytes()
+    log.write_bytes(whole[:-9])
+    assert read(samples, "logged").damaged == ""
+    log.write_bytes(whole[:-9] + whole)
+    assert read(samples, "logged").damaged == str(log)
+
+
 def check_logs(*directories):
     script = Path(__file__).parents[5] / "roles/zookeeper/files/check-logs.sh"
     return subprocess.run(["sh", script, *directories], check=False).returncode
