@@ -16,3 +16,6 @@ bugfixes:
   - >-
     The embedded Mesos ends a master or an upstream scheduler whose replicated log cannot write. After a full disk, such a member went on, and
     lost all later writes at its next start. ``status`` warns of a log with this damage.
+  - >-
+    aurora_scheduler - ``reconciliation_schedule_spread`` of the upstream scheduler is one minute. If an agent returned while no scheduler led,
+    its instances ran twice for half an hour.
