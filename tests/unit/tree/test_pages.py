@@ -108,6 +108,7 @@ MESSAGES_OF_OTHER_PROGRAMS = {
     "Depends: python2.7",
     "No snapshot found, but there are log entries",  # ZooKeeper
     "Failed to find latest run of executor",  # Mesos
+    "Failed to read agent info",
     "UnsatisfiedLinkError: no mesos in java.library.path",  # Java
     "Could not reserve enough space for object heap",
 }
