@@ -19,3 +19,4 @@ bugfixes:
   - >-
     aurora_scheduler - ``reconciliation_schedule_spread`` of the upstream scheduler is one minute. If an agent returned while no scheduler led,
     its instances ran twice for half an hour.
+  - firewall - the playbook no longer fails on a machine that has neither ``firewall_enabled`` nor nftables.

@@ -12,7 +12,10 @@
   environment: {PATH: "{{ __firewall_path }}"}
   register: __firewall_deleted
   changed_when: __firewall_deleted.rc == 0
-  failed_when: __firewall_deleted.rc != 0 and 'No such file or directory' not in __firewall_deleted.stderr ~ __firewall_deleted.msg | default('')
+  failed_when:
+    - __firewall_deleted.rc != 0
+    - __firewall_deleted.rc != 2 or __firewall_deleted.stderr | length > 0 # 2 without output: nft is not installed
+    - "'No such file or directory' not in __firewall_deleted.stderr"
 
 - name: Remove the firewall files
   aurora.cluster.component_files:
