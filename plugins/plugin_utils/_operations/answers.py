@@ -18,10 +18,6 @@ UNITS = "__aurora_cluster_daemons"
 STATE = "__aurora_cluster_state"
 OUTAGE = "__aurora_cluster_outage"
 EXAMINED = 20  # machines outside the ensembles whose journals are read; a terminal shows no more causes
-PEER_PORTS = {
-    "zookeeper": ("zookeeper_election_port", "zookeeper_peer_port"),
-    "aurora_scheduler": ("aurora_scheduler_libprocess_port",),
-}
 
 Groups = Mapping[str, list[str]]
 Looks = dict[str, dict[str, dict[str, Any]]]  # component -> host -> what component_facts saw
@@ -118,8 +114,8 @@ def list_members_to_reach(
     for component in DAEMONS:
         others = examined if votes or component in ENSEMBLES else [host]
         found[component] = members([name for name in others if name in groups.get(component, [])], hostvars, component)
-    for component, variables in PEER_PORTS.items():
-        group = groups.get(component, [])
+    for component in ENSEMBLES:
+        group, variables = groups.get(component, []), COMPONENTS[component].peer_ports
         # Not without need, because the daemons log each such connection.
         if host in group and len(group) > 1 and _has_idle_member(hostvars, group, component):
             for member in found[component]:
