@@ -1,4 +1,5 @@
 #!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
 # Written by Ansible. Runs before each start of ZooKeeper, with its directories for snapshots and for transaction logs.
 set -eu
 snapshots=$1/version-2 logs=$2/version-2
