@@ -63,6 +63,7 @@ def test_a_balancer_goes_back_after_a_failed_reload(cluster):
 def test_a_lost_majority_is_named_and_its_restore_can_be_repeated(cluster):
     run_on(cluster, "all", "systemctl stop mesos-master")
     run_on(cluster, "one,three", f"rm -r {REGISTRY}")
+    run_on(cluster, "two", f"chown -R mesos {REGISTRY}")  # the simulated daemons write as root
     assert "three has lost its state" in play(cluster, "drain", "-e machines=two", fails=True)
     assert "three: mesos-master has lost its state" in play(cluster, "backup", fails=True)
     restore = f"-e restore_from=two {CONFIRM}"
