@@ -6,4 +6,4 @@ bugfixes:
   - playbooks - the controller no longer reads the variables of all machines for each machine. That made the firewall and ``--limit`` slow in large clusters.
   - site - with ``--limit``, the other machines' firewalls now let in every new machine, also if ``hosts_manage`` is false, or if most machines are new.
   - site - with ``--limit``, a new machine's name is no longer written on a machine whose ``hosts_manage`` is false.
-  - firewall - ``plan``, ``status`` and ``audit`` report rules that were added to the loaded table or deleted from it, and ``site`` restores the table.
+  - firewall - ``plan``, ``status`` and ``audit`` report a change of the loaded table, and ``site`` restores the table.

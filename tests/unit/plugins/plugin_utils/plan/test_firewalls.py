@@ -123,8 +123,25 @@ LISTED = "table inet aurora_cluster {\n" + CHAIN + "}"
         ("tcp dport 8081 drop", ""),
         ("8081 drop", "8081 accept"),
         ("policy drop", "policy accept"),
+        ("192.0.2.1", "192.0.2.2"),
+        ("192.0.2.1", "192.0.2.0/24"),
+        ("ip saddr 192.0.2.1", ""),
+        ("8081", "8082"),
     ],
 )
 def test_a_change_within_the_loaded_table_is_noticed(old, new):
     assert match_rules(LISTED, WRITTEN)
     assert not match_rules(LISTED.replace(old, new), WRITTEN)
+
+
+@pytest.mark.parametrize(
+    ("written", "listed"),
+    [
+        ("ip6 saddr 2001:DB8:0:0::1/128", "ip6 saddr 2001:db8::1"),
+        ("ip6 saddr ::1:2", "ip6 saddr ::0.1.0.2"),
+        ("tcp dport 80-80", "tcp dport 80"),
+        ("tcp dport 0100", "tcp dport 64"),
+    ],
+)
+def test_the_spelling_of_nft_is_no_change(written, listed):
+    assert match_rules(LISTED.replace("tcp dport 8081", listed), WRITTEN.replace("tcp dport 8081", written))
