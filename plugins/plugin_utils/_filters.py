@@ -48,6 +48,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._packages import (
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import (
     deployed_secrets,
+    hosts_files,
     hosts_of_plays,
     losses,
     machine_updates,
@@ -151,6 +152,7 @@ class FilterModule(Filters):
             "_hosts_files_to_write": hosts_of_plays.hosts_files_to_write,
             "_firewalls_to_update": hosts_of_plays.list_firewalls_to_update,
             "_hosts_left_out": hosts_of_plays.hosts_left_out,
+            "_untold": hosts_files.list_untold,
             "_hosts_needing_exporter": hosts_of_plays.hosts_needing_exporter,
             "_acl_hosts": hosts_of_plays.list_acl_hosts,
             "_describe_faults": failures.describe_faults,
@@ -197,6 +199,7 @@ class FilterModule(Filters):
             "_owner_problems": owners.find_owner_problems,
             "_select_hosts": reader.select_hosts,
             "_read": reader.read_in_template,
+            "_read_delegated": reader.read_delegated,
             "_alertmanager_settings": receivers.alertmanager_settings,
             "_receiver_secrets": receivers.receiver_secrets,
             "_backup_excess": saved.describe_excess,

@@ -17,6 +17,7 @@ pytestmark = pytest.mark.xdist_group("growth")
 FEW, MORE = ["agent1", "agent2"], ["agent1", "agent2", "agent3"]
 WATCHED = "agent2"  # not the first agent, whose settings stand for the group
 RULES = "/etc/aurora-cluster/firewall.nft"
+HAPROXY = "/etc/cluster-balancer/haproxy.cfg"
 HELP = (
     "With one more agent, these tasks read another agent's variables more often. Use run_once, or _inventory/shared.py."
 )
@@ -82,7 +83,10 @@ def test_one_more_agent_and_one_more_route(full):
     # A machine that is down comes before the watched agent.
     full.addresses["down"] = "192.0.2.99"
     full.write_inventory(["down", *MORE])
-    play(full, "site", "--limit", "agent3", "--skip-tags", "verify")
+    said = play(full, "site", "--limit", "agent3", "--skip-tags", "verify")[0]
+    assert re.findall(r"^- (\w+): .*Connection refused", said.partition("not know or admit agent3")[2], re.M) == [
+        "down"
+    ]
     for machine in ("core", *FEW):
         assert "192.0.2.4\tagent3" in full.run_command(machine, "cat /etc/hosts")
         assert "ip saddr 192.0.2.4 accept" in full.run_command(machine, f"cat {RULES}")
@@ -97,6 +101,27 @@ def test_one_more_agent_and_one_more_route(full):
     said, more = play(full, "site", "aurora.cluster.status")
     assert re.findall(r"changed=[1-9]", said) == []
     assert more - few == {}, HELP
+
+
+@pytest.mark.operation
+def test_two_new_agents_one_after_the_other(full):
+    """The first run writes the second agent's hosts file too."""
+    own = {"hosts_backup": "{{ inventory_hostname in ('core', 'agent2') }}"}
+    full.write_inventory(["agent1"], **own)
+    play(full, "site")
+    full.write_inventory(MORE, **own)
+    for agent in ("agent2", "agent3"):
+        said = play(full, "site", "--limit", agent, "--skip-tags", "verify")[0]
+        assert "not know or admit" not in said
+        assert (
+            "changed: [agent" in said.partition("TASK [Admit the new machines to the TCP routes]")[2].split("TASK")[0]
+        )
+        address = full.addresses[agent]
+        for machine in ("core", "agent1"):
+            assert f"ip saddr {address} accept" in full.run_command(machine, "nft list table inet aurora_cluster")
+        assert full.run_command("core", f"grep -c 'acl admitted src {address}$' {HAPROXY}") == "1\n"
+    copies = [full.run_command(machine, "find /etc -name 'hosts.*~' | wc -l") for machine in ("core", "agent1")]
+    assert copies == ["2\n", "0\n"], "each hosts file follows its own machine's variables"
 
 
 @pytest.mark.operation

@@ -18,4 +18,5 @@
     argv: [systemctl, try-reload-or-restart, aurora-cluster-firewall.service]
   delegate_to: "{{ item }}"
   loop: "{{ __allowed.results | default([]) | rejectattr('rc', 'defined') | reject('unreachable') | map(attribute='item.0') | unique }}"
+  register: __loaded
   changed_when: false

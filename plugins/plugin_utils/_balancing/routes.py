@@ -194,11 +194,11 @@ def list_addresses(host: str, variables: Mapping[str, Any]) -> list[str]:
     return [address for text in own if (address := canonical(str(text)))]
 
 
-def list_tcp_clients(hostvars: Any, groups: Groups) -> list[str]:
-    """The filter _tcp_clients: return the addresses of the cluster's machines, if a TCP route needs them."""
+def list_tcp_clients(hostvars: Any, groups: Groups, machines: list[str] | None = None) -> list[str]:
+    """The filter _tcp_clients: return the addresses of the cluster's machines, or of these, if a TCP route needs them."""
     if not any(route["listen"] for route in cluster_routes(hostvars, groups)):
         return []
-    return compute_once(_list_all_addresses, groups.get("aurora_cluster", []), hostvars)
+    return compute_once(_list_all_addresses, machines or groups.get("aurora_cluster", []), hostvars)
 
 
 def _list_all_addresses(machines: list[str], hostvars: Any) -> list[str]:

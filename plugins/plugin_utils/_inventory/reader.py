@@ -250,3 +250,13 @@ def read_in_template(context: Context, name: str, variables: Mapping[str, Any] |
     if variables is not None:
         return read(variables, name)
     return (read_for_run if load_roles().options[name].get("per_run") else read)(_TemplateVariables(context), name)
+
+
+@pass_context
+def read_delegated(context: Context, name: str, host: str) -> Any:
+    """The filter _read_delegated: return the value for a task that is delegated to `host`. A variable of the play applies there too."""
+    name, variables = str(name), _TemplateVariables(context)
+    here, there = (variables["hostvars"][one] for one in (variables["inventory_hostname"], host))
+    value = read(variables, name)
+    is_of_play = value != read(here, name)
+    return value if is_of_play else read(there, name)

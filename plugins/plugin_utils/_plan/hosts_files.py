@@ -51,12 +51,23 @@ def differing(hostvars: Mapping[str, Any], groups: Mapping[str, list[str]], host
 def telling(hostvars: Mapping[str, Any], groups: Mapping[str, list[str]], new: set[str]) -> dict[str, list[str]]:
     """Return machine of the run -> machines outside --limit whose hosts files it writes. This is needed only if a machine of the run is new to them.
 
-    new: the machines of the run that get a component. Without the preflight checks the result is empty, because the user may want to write a single file.
+    new: the machines of the run that have no component yet. Without the preflight checks the result is empty, because the user may want to write a single file.
     """
     machines = groups.get("aurora_cluster", [])
     asked = [host for host in machines if MACHINE in raw(hostvars, host)]
     own = {host: raw(hostvars, host)[MACHINE].get("hosts") or {} for host in asked}
     others = [host for host in machines if host not in own]
-    # If a file was not compared, as without hosts_manage, a machine that has no component yet may be new.
-    news = [host for host in asked if not own[host].get("as_wanted", host not in new)]
+    # A new machine's own file may be complete, because an earlier new machine has written it.
+    news = [host for host in asked if host in new or own[host].get("as_wanted") is False]
     return {host: others[number :: len(news)] for number, host in enumerate(news) if others}
+
+
+def list_untold(results: Iterable[Mapping[str, Any]]) -> list[str]:
+    """The filter _untold: return a line for each machine on which a delegated loop has failed. An item is the machine, or begins with it."""
+    reasons: dict[str, str] = {}
+    for result in results:
+        if result.get("failed") or result.get("unreachable"):
+            item = result[result["ansible_loop_var"]]
+            said = f"{result.get('msg', '')} {result.get('stderr', '')}"
+            reasons.setdefault(item if isinstance(item, str) else item[0], " ".join(said.split()))
+    return [f"- {host}: {reason}" for host, reason in reasons.items()]

@@ -120,7 +120,8 @@ def hosts_left_out(hostvars: Any, groups: Mapping[str, list[str]]) -> dict[str, 
     """Return machine of this run -> machines whose hosts files it writes. These are outside --limit, and lack the name of a new machine."""
     plans = (raw(hostvars, host).get(PLAN) for host in hostvars)
     rows: list[dict[str, str]] = next((plan["rows"] for plan in plans if plan), [])
-    return telling(hostvars, groups, {row["host"] for row in rows if row["state"] == NEW})
+    deployed = {row["host"] for row in rows if row["state"] != NEW}
+    return telling(hostvars, groups, {row["host"] for row in rows} - deployed)
 
 
 def lock_hosts(hostvars: Any, groups: Mapping[str, list[str]], variable: str) -> list[str] | str:

@@ -5,13 +5,15 @@
     block: "{{ hosts_block }}"
     entries: "{{ __hosts_entries if __hosts_entries is defined else lookup('ansible.builtin.vars', '__hosts_wanted') }}"
     keep_reached_by: "{{ __hosts_settings }}"
-    format: "{{ hosts_format }}"
-    loopback: "{{ hosts_loopback }}"
-    on_conflict: "{{ hosts_on_conflict }}"
-    duplicates: "{{ hosts_duplicates }}"
-    adopt: "{{ hosts_adopt }}"
-    backup: "{{ 'hosts_backup' | aurora.cluster._read }}"
+    format: "{{ 'hosts_format' | aurora.cluster._read_delegated(__other) }}"
+    loopback: "{{ 'hosts_loopback' | aurora.cluster._read_delegated(__other) }}"
+    on_conflict: "{{ 'hosts_on_conflict' | aurora.cluster._read_delegated(__other) }}"
+    duplicates: "{{ 'hosts_duplicates' | aurora.cluster._read_delegated(__other) }}"
+    adopt: "{{ 'hosts_adopt' | aurora.cluster._read_delegated(__other) }}"
+    backup: "{{ 'hosts_backup' | aurora.cluster._read_delegated(__other) }}"
     brief: true
   delegate_to: "{{ __other }}"
   loop: "{{ __hosts_others }}"
   loop_control: {loop_var: __other}
+  register: __hosts_told
+  when: "'hosts_manage' | aurora.cluster._read_delegated(__other)"

@@ -3,7 +3,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import differing
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import differing, list_untold
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_of_plays import hosts_left_out
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import table
 
@@ -47,6 +47,24 @@ def test_a_machine_whose_hosts_file_cannot_be_compared_may_be_new():
     assert hosts_left_out(told, GROUPS) == {"agent2": ["zk1", "agent1"]}
     told["agent2"] |= machine(content="127.0.0.1 localhost")  # as with hosts_manage: false
     assert hosts_left_out(told, GROUPS) == {"agent2": ["zk1", "agent1"]}
+
+
+def test_a_new_machine_whose_hosts_file_is_complete_is_still_made_known():
+    rows = [{"host": "agent2", "state": "new"}]
+    hostvars = {"zk1": {}, "agent1": {}, "agent2": {**machine(as_wanted=True), "__aurora_cluster_plan": {"rows": rows}}}
+    assert hosts_left_out(hostvars, GROUPS) == {"agent2": ["zk1", "agent1"]}
+    rows.append({"host": "agent2", "state": "same"})  # it only gets one more component
+    assert hosts_left_out(hostvars, GROUPS) == {}
+
+
+def test_each_machine_that_was_not_told_is_named_once_with_its_first_reason():
+    results = [
+        {"ansible_loop_var": "other", "other": "zk1", "unreachable": True, "msg": "No route\r\nto host"},
+        {"ansible_loop_var": "other", "other": "agent1", "failed": False},
+        {"ansible_loop_var": "item", "item": ["zk1", "192.0.2.1"], "unreachable": True, "msg": "again"},
+        {"ansible_loop_var": "item", "item": "agent1", "failed": True, "msg": "Exit 1.", "stderr": "Job failed"},
+    ]
+    assert list_untold(results) == ["- zk1: No route to host", "- agent1: Exit 1. Job failed"]
 
 
 def test_nobody_else_is_told_without_the_preflight_checks_or_without_limit():
