@@ -1,6 +1,6 @@
 ---
 bugfixes:
-  - executor - a process whose first three runs all crash early, as with SIGSEGV, fails its task, so that an update rolls back.
+  - executor - a service's only running process fails its task if its first three runs all crash early, as with SIGSEGV. So an update rolls back.
   - executor - one silent ZooKeeper server no longer fails tasks that start.
   - executor - a running task announces itself again within seconds when ZooKeeper is restored to older data.
   - executor - output no longer ends a task. The executor drops the oldest logs before they exceed ``disk``, and ``aurora task logs`` says so.

@@ -87,6 +87,8 @@ def assign(said, role="www-data", ports=None, task_id="t", name="hello"):
         "job": {"role": role, "environment": "prod", "name": name},
         "executorConfig": {"name": "AuroraExecutor", "data": json.dumps(said)},
     }
+    if isinstance(said, dict) and said.get("service"):
+        config["isService"] = True
     return {"taskId": task_id, "slaveHost": "h", "instanceId": 3, "assignedPorts": ports or {}, "task": config}
 
 

@@ -251,8 +251,8 @@ def test_cache_keeps_the_most_recently_used_archives_that_fit(tmp_path, monkeypa
     assert sorted(os.listdir()) == ["former", "present"]
 
 
-def test_unpacked_program_that_only_crashes_fails_the_task_by_name(serve, read_job, run_job):
+def test_unpacked_service_that_only_crashes_fails_the_task_by_name(serve, read_job, run_job):
     job = read_job(f'Unpack("{serve(APP).url}", sha256="{SUM}")')
     job["task"]["processes"][1].update(cmdline="ulimit -c 0; kill -SEGV $$", min_duration=0)
-    done = run_job(job)
+    done = run_job({**job, "service": True})
     assert (done.message, len(os.listdir(done.sandbox / ".logs/run"))) == ("Failed processes: run (signal SIGSEGV)", 3)

@@ -144,9 +144,21 @@ def test_a_process_runs_a_hundred_times_at_most(code, ephemeral):
     ],
 )
 def test_process_fails_if_its_first_runs_all_crash_early(runs, settings, fails):
-    made = plan.Plan([Process("a", "x", **settings), Process("b", "x")], [])
+    made = plan.Plan([Process("a", "x", **settings), Process("b", "x")], [], is_service=True)
     for number, (code, seconds) in enumerate(runs):
         assert made.outcome() is None
         made.start("a", number * 100)
         made.end("a", code, number * 100 + seconds)
     assert made.outcome() == (plan.FAILED if fails else None)
+
+
+@pytest.mark.parametrize(("is_service", "other"), [(False, "done"), (True, "running"), (True, "between two runs")])
+def test_process_may_crash_until_what_it_needs_is_there(is_service, other):
+    made = plan.Plan([Process("a", "x"), Process("b", "x", max_failures=0)], [], is_service=is_service)
+    made.start("b")
+    if other != "running":
+        made.end("b", 0 if other == "done" else 1, 0)
+    for number in range(9):
+        made.start("a", number * 5)
+        made.end("a", -6, number * 5 + 1)
+    assert made.outcome() is None

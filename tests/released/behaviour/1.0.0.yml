@@ -1,5 +1,7 @@
 ---
 burst: {bytes: 800005, done: true, state: TASK_FINISHED}
+crashes_and_then_works: {bytes: 5, done: true, state: TASK_FINISHED}
+crashes_beside_another_process: {bytes: 5, done: true, state: TASK_KILLED}
 fsync: {bytes: 5, done: true, state: TASK_FINISHED}
 health_with_error_status: {bytes: 5, done: true, state: TASK_KILLED}
 healthy: {bytes: 5, done: true, state: TASK_KILLED}

@@ -1,5 +1,7 @@
 ---
 burst: {bytes: 65536, done: false, state: TASK_FINISHED}
+crashes_and_then_works: {bytes: 5, done: true, state: TASK_FINISHED}
+crashes_beside_another_process: {bytes: 5, done: true, state: TASK_KILLED}
 fsync: {bytes: 0, done: false, state: TASK_FAILED}
 health_with_error_status: {bytes: 5, done: true, state: TASK_FAILED}
 healthy: {bytes: 5, done: true, state: TASK_KILLED}

@@ -21,14 +21,19 @@ class Plan:
     """A process is waiting until it is running, and again after a run that was not its last; in the end done or failed."""
 
     def __init__(
-        self, processes: Iterable[Process], orders: Iterable[Order], max_failures: int = 1, max_concurrency: int = 0
+        self,
+        processes: Iterable[Process],
+        orders: Iterable[Order],
+        max_failures: int = 1,
+        max_concurrency: int = 0,
+        is_service: bool = False,
     ) -> None:
         self.processes = {process.name: process for process in processes}
         self.before: dict[str, set[str]] = {name: set() for name in self.processes}
         for line in (order.order for order in orders if {*order.order} <= {*self.processes}):
             for earlier, later in zip(line, line[1:], strict=False):
                 self.before[later].add(earlier)
-        self.max_failures, self.max_concurrency = max_failures, max_concurrency
+        self.max_failures, self.max_concurrency, self.is_service = max_failures, max_concurrency, is_service
         self.running: set[str] = set()
         self.done: set[str] = set()
         self.failed: set[str] = set()
@@ -44,8 +49,10 @@ class Plan:
         self.started[name] = now
 
     def has_only_crashed(self, name: str) -> bool:
+        """A program may crash until what it needs is there. Only a service gets a new task, which starts the other processes again too."""
         process = self.processes[name]
-        if process.ephemeral or process.max_failures <= 0:
+        is_alone = self.started.keys() - self.done - self.failed == {name}
+        if process.ephemeral or process.max_failures <= 0 or not (self.is_service and is_alone):
             return False
         return self.early_crashes[name] == self.runs[name] >= max(FIRST_RUNS, process.max_failures)
 
