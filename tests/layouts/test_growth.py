@@ -106,21 +106,21 @@ def test_one_more_agent_and_one_more_route(full):
 @pytest.mark.operation
 def test_two_new_agents_one_after_the_other(full):
     """The first run writes the second agent's hosts file too."""
-    own = {"hosts_backup": "{{ inventory_hostname in ('core', 'agent2') }}"}
-    full.write_inventory(["agent1"], **own)
+    own = {"hosts_backup": "{{ inventory_hostname in ('core', 'agent1') }}"}
+    full.write_inventory([WATCHED], **own)
     play(full, "site")
     full.write_inventory(MORE, **own)
-    for agent in ("agent2", "agent3"):
+    for agent in ("agent1", "agent3"):
         said = play(full, "site", "--limit", agent, "--skip-tags", "verify")[0]
         assert "not know or admit" not in said
         assert (
             "changed: [agent" in said.partition("TASK [Admit the new machines to the TCP routes]")[2].split("TASK")[0]
         )
         address = full.addresses[agent]
-        for machine in ("core", "agent1"):
+        for machine in ("core", WATCHED):
             assert f"ip saddr {address} accept" in full.run_command(machine, "nft list table inet aurora_cluster")
         assert full.run_command("core", f"grep -c 'acl admitted src {address}$' {HAPROXY}") == "1\n"
-    copies = [full.run_command(machine, "find /etc -name 'hosts.*~' | wc -l") for machine in ("core", "agent1")]
+    copies = [full.run_command(machine, "find /etc -name 'hosts.*~' | wc -l") for machine in ("core", WATCHED)]
     assert copies == ["2\n", "0\n"], "each hosts file follows its own machine's variables"
 
 
