@@ -12,9 +12,10 @@
     - name: Query the daemons without credentials
       aurora.cluster.security_report:
         host: "{{ inventory_hostname }}"
-        members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
+        members: "{{ __own_groups | aurora.cluster.cluster_members(hostvars) }}"
         znodes: "{{ __znodes if groups['zookeeper'] | default([]) else {} }}"
       vars:
+        __own_groups: "{{ dict(group_names | product([[inventory_hostname]])) }}" # a machine examines only its own daemons
         __znodes:
           mesos: ["{{ groups | aurora.cluster.mesos_zk(hostvars) | regex_replace('^zk://[^/]*', '') }}"]
           aurora:
