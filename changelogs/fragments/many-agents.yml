@@ -9,3 +9,4 @@ bugfixes:
   - firewall - ``plan``, ``status`` and ``audit`` report a change of the loaded table, and ``site`` restores the table.
   - site - with ``--limit``, TCP routes and firewalls now admit a new machine, also the second of two that are added one after another.
   - site - with ``--limit``, each hosts file follows its own machine's variables, and a warning names the machines that could not be updated.
+  - verify - the final check now names a machine that is down. Before, such a run failed without a message.

@@ -68,7 +68,9 @@ def test_playbooks_on_empty_machines(full):
         assert "TASK [Combine the results]" in done.stdout, done.stdout[-3000:]
         said, reads_of_site = play(full, "site", "--check", "--tags", "mesos_slave")
         assert re.search(r"^firewall .* install", said, re.MULTILINE)
-        counts.append(reads + reads_of_site)
+        reads_of_audit = count_reads(full, "audit")[1]
+        assert reads_of_audit
+        counts.append(reads + reads_of_site + reads_of_audit)
     assert counts[0]
     assert counts[1] - counts[0] == {}, HELP
 
@@ -122,6 +124,15 @@ def test_two_new_agents_one_after_the_other(full):
         assert full.run_command("core", f"grep -c 'acl admitted src {address}$' {HAPROXY}") == "1\n"
     copies = [full.run_command(machine, "find /etc -name 'hosts.*~' | wc -l") for machine in ("core", WATCHED)]
     assert copies == ["2\n", "0\n"], "each hosts file follows its own machine's variables"
+
+
+@pytest.mark.operation
+def test_the_final_check_names_an_agent_that_is_down(full):
+    full.addresses["down"] = "192.0.2.99"
+    full.write_inventory(["down", WATCHED], aurora_scheduler_health_timeout=1)
+    done = count_reads(full, "verify", "--limit", WATCHED)[0]
+    assert done.returncode != 0
+    assert "- mesos_slave on down: " in done.stdout.partition("The cluster is still unhealthy")[2], done.stdout[-3000:]
 
 
 @pytest.mark.operation

@@ -28,6 +28,7 @@
       register: __aurora_cluster_outage
       failed_when: false # the next task fails
       ignore_unreachable: true
+      ignore_errors: true # or any_errors_fatal would end the run at an unreachable machine, before the report
 
     - name: Report the failure and how to roll back
       ansible.builtin.fail:

@@ -12,6 +12,7 @@
   register: __logs
   failed_when: false # the next task fails with all of it
   ignore_unreachable: true
+  ignore_errors: true # or Ansible would end the run at an unreachable machine, without a message
   run_once: true
 
 - name: Fail if the cluster is unhealthy

@@ -39,6 +39,10 @@ TASKS = {
     "playbooks/import_jobs.yml": (2, TEMPORARY),
     "playbooks/replace_scheduler.yml": (3, NAMED),
     "playbooks/secure.yml": (2, NAMED),
+    "playbooks/_parts/tasks/admit_to_routes.yml": (
+        1,
+        "adds a line only beside the lines that our template has written",
+    ),
     "playbooks/_parts/tasks/allow_in_firewall.yml": (1, NAMED),
     "playbooks/_parts/tasks/drill.yml": (2, NAMED),
     "roles/_common/tasks/_archive_link.yml": (2, ARCHIVE),
