@@ -239,6 +239,7 @@ class Cluster:
             f"--hostname={ip}",
             f"--launcher_dir={libexec}",
             "--no-systemd_enable_support",
+            "--executor_reregistration_timeout=15secs",  # as the role: on a busy computer, Mesos' 2 s cost the task
             f"--attributes={attributes}",
             f"--resources=cpus:{size};mem:{size * 1024};disk:{size * 1024};ports:[31000-31100]",
             *more,

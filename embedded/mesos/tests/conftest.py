@@ -105,6 +105,7 @@ class Cluster:
             *(f"--runtime_dir={self.directory}/run", f"--launcher_dir={self.root}/usr/libexec/mesos"),
             *("--launcher=posix", "--isolation=posix/cpu,posix/mem", "--systemd_enable_support=false"),
             *("--no-switch_user", "--resources=cpus:2;mem:512;disk:512;ports:[31000-31010]"),
+            "--executor_reregistration_timeout=15secs",  # as the role: on a busy computer, Mesos' 2 s cost the task
         ]
         self.agent = Daemon("agent", command, self.directory)
         wait_for("the agent is registered", self.agent_is_active)

@@ -44,7 +44,7 @@ def test_task_that_outgrows_its_memory_ends_alone():
     machine = Machine(base, Path("/"))
     machine.start_zookeeper()
     machine.start_master()
-    machine.start_agent(more=["--isolation=posix/cpu,posix/mem", "--executor_reregistration_timeout=15secs"])
+    machine.start_agent(more=["--isolation=posix/cpu,posix/mem"])
     machine.write_clusters()
     url = machine.start_scheduler("scheduler", "127.0.0.11", zk_session_timeout="30secs")
     until("the scheduler leads", lambda: get(f"{url}/leaderhealth")[0] == 200, 200)
