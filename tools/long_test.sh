@@ -19,10 +19,11 @@ if [[ "$part" =~ ^(aurora|shop|outages)$ && -z "${AURORA:-}" ]]; then
   exit
 fi
 
-record=".cache/passed/$part"
+# Git keeps the records, because the parts take too long for one day or one computer.
+record="tests/passed/$part"
 rm -f "$record"
 commit=""
-[ -n "$(git status --porcelain)" ] || commit="$(git rev-parse HEAD)"
+[ -n "$(git status --porcelain -- . ':!tests/passed')" ] || commit="$(git rev-parse HEAD)"
 case "$part" in
   layouts) pytest --numprocesses 2 --dist loadgroup -m operation tests/layouts ;;
   embedded) for tests in embedded/*/tests; do pytest -m slow "$tests"; done ;;
@@ -33,5 +34,6 @@ case "$part" in
 esac
 echo "long-$part: passed after $SECONDS s"
 [ -n "$commit" ] || { echo "long-$part: not recorded, because there are uncommitted changes"; exit; }
-mkdir -p .cache/passed
+mkdir -p tests/passed
 echo "$commit" >"$record"
+echo "long-$part: commit $record for the next release"

@@ -12,7 +12,9 @@ from pathlib import Path
 
 def describe_tree(root: Path) -> str:
     """Return a digest of all files that git does not ignore, committed or not."""
-    listed = subprocess.check_output(["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"], cwd=root)
+    without_records = ":!tests/passed"  # other long tests may pass meanwhile
+    command = ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard", without_records]
+    listed = subprocess.check_output(command, cwd=root)
     digest = hashlib.sha256()
     for name in sorted(listed.split(b"\0")):
         if (file := root / os.fsdecode(name)).is_file():

@@ -31,12 +31,17 @@ def run(checkout, part, status=0):
     """Return the part's exit code, and whether it has a record."""
     environment = {**os.environ, "STATUS": str(status), "AURORA": ""}
     done = subprocess.run([checkout / "tools/long_test.sh", part], env=environment, check=False)
-    return done.returncode, (checkout / ".cache/passed" / part).exists()
+    return done.returncode, (checkout / "tests/passed" / part).exists()
 
 
 def test_a_failure_removes_the_record(checkout):
     assert run(checkout, "ha") == (0, True)
     assert run(checkout, "ha", status=3) == (3, False)
+
+
+def test_the_record_of_another_part_is_no_uncommitted_change(checkout):
+    assert run(checkout, "ha") == (0, True)
+    assert run(checkout, "grow") == (0, True)
 
 
 def test_other_runs_leave_no_record(checkout):

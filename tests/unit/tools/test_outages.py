@@ -69,6 +69,8 @@ def test_a_passed_round_counts_only_for_the_same_files(tmp_path):
     subprocess.run(["git", "init", "--quiet", tmp_path], check=True)
     (tmp_path / "site.yml").write_text("old")
     read_progress().add("7")
+    (tmp_path / "tests/passed").mkdir(parents=True)
+    (tmp_path / "tests/passed/ha").write_text("a record")
     assert read_progress().list_passed() == {"7"}
     (tmp_path / "site.yml").write_text("new")
     assert read_progress().list_passed() == set()

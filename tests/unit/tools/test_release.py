@@ -30,9 +30,12 @@ def clone(tmp_path) -> Path:
     (clone / "changelogs/fragments/new.yml").write_text("---\nminor_changes:\n  - site - does something new.\n")
     git(clone, "add", "--all")
     git(clone, "commit", "--quiet", "--message", "Do something new")
-    (clone / ".cache/passed").mkdir(parents=True)
+    (clone / "tests/passed").mkdir(exist_ok=True)
     for part in subprocess.check_output([clone / "tools/long_test.sh"], text=True).split():
-        (clone / ".cache/passed" / part).write_text(git(clone, "rev-parse", "HEAD") + "\n")
+        (clone / "tests/passed" / part).write_text(git(clone, "rev-parse", "HEAD") + "\n")
+    git(clone, "add", "--all")
+    git(clone, "commit", "--quiet", "--message", "Record the long tests")
+    (clone / ".cache").mkdir()
     for passed in ("tested", "taken-over"):
         (clone / ".cache" / passed).write_text(git(clone, "rev-parse", "HEAD^{tree}") + "\n")
     return clone
@@ -59,8 +62,9 @@ def test_a_tree_with_changes_has_a_version_that_is_not_released_yet():
 
 
 def test_each_long_test_must_have_passed_since_the_last_release(clone):
-    (clone / ".cache/passed/hosts").unlink()
-    (clone / ".cache/passed/ha").write_text(git(clone, "rev-parse", "6f65dec2") + "\n")
+    (clone / "tests/passed/hosts").unlink()
+    (clone / "tests/passed/ha").write_text(git(clone, "rev-parse", "6f65dec2") + "\n")
+    git(clone, "commit", "--quiet", "--all", "--message", "Forget")
     done = release(clone, "77.1.0")
     assert done.stderr.endswith("have not passed since the last release: make long-hosts long-ha\n")
     assert (done.returncode, git(clone, "status", "--porcelain")) == (1, "")
