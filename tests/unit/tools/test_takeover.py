@@ -81,3 +81,13 @@ def test_a_request_fails_unless_it_gets_the_page(load):
         server.shutdown()
     assert [line.partition(" ")[2] for line in sent.failed] == ["web: 503 'Hello'", "web: 200 'another page'"]
     assert "ConnectionRefusedError" in page.find_problem()
+
+
+def test_single_takeovers_add_up_only_for_the_same_files(load, tmp_path):
+    record = load("takeover").record_takeover
+    released = ["0bd57f2", "d70a26b"]
+    record(tmp_path, "old", "0bd57f2", released)
+    record(tmp_path, "new", "d70a26b", released)
+    assert not (tmp_path / "taken-over").exists()
+    record(tmp_path, "new", "0bd57f2", released)
+    assert (tmp_path / "taken-over").read_text() == "new\n"
