@@ -61,6 +61,15 @@ def test_those_that_would_wait_are_named():
     maintenance.refuse_overload(state(agent("a", "S0"), agent("b", "S1")), ["a"])
 
 
+@pytest.mark.parametrize(("recovered", "is_repeated"), [("b", True), ("a", False)])
+def test_a_lack_of_room_is_not_final_while_another_agent_returns_to_a_new_master(recovered, is_repeated):
+    after = {**state(agent("a", "S0")), "recovered_slaves": [{"id": "S1", "hostname": recovered}]}
+    with pytest.raises(maintenance.Refused, match="would stay pending") as refusal:
+        maintenance.refuse_overload(after, ["a"])
+    assert isinstance(refusal.value, maintenance.Absent) is is_repeated
+    assert ("not returned to the leading master yet: b." in str(refusal.value)) is is_repeated
+
+
 @pytest.mark.parametrize("former_last", [False, True])
 def test_of_a_machine_that_was_made_anew_the_agent_that_runs_is_meant(former_last):
     agents = [agent("a", "S0", active=False), agent("a", "S1")]
