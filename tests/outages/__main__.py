@@ -16,11 +16,13 @@ from scenario import ROOT, Scenario
 
 from outages import machines, settings, truth, workload
 from outages.cluster import UNITS, Cluster, require, wait_until_right
-from outages.draw import MACHINES, REFUSED_RELOAD, SEEDS, Story, draw_story, read_story
+from outages.draw import MACHINES, ROUNDS, Story, read_story, take_story
 from outages.progress import Progress, describe_tree
+from outages.records import record_round
 from outages.rounds import Round, find_problem
 
 LOGS = ROOT / ".cache/outages"
+RECORDS = ROOT / "tests/passed/outages"
 
 
 def describe_upstream() -> dict[str, str]:
@@ -83,7 +85,9 @@ def play_rounds(cluster: Cluster, stories: list[Story], keep: bool) -> Iterator[
     """Yield each round that has passed."""
     try:
         for story in stories:
-            if play_round(cluster, story):
+            passed = play_round(cluster, story)
+            record_round(RECORDS, story, os.environ.get("TESTED_COMMIT", "") if passed else "")
+            if passed:
                 yield story
             elif keep:
                 break
@@ -119,9 +123,9 @@ def read_arguments() -> tuple[argparse.Namespace, list[Story]]:
     parser.add_argument("--destroy", action="store_true", help="only remove the machines and their disks")
     arguments = parser.parse_args()
     try:
-        words = arguments.rounds or [*map(str, SEEDS), REFUSED_RELOAD]
+        words = arguments.rounds or [*map(str, ROUNDS)]
         stories = [
-            draw_story(int(word)) if word.isdecimal() else read_story(word, arguments.upstream) for word in words
+            take_story(int(word)) if word.isdecimal() else read_story(word, arguments.upstream) for word in words
         ]
     except ValueError as error:
         parser.error(str(error))
@@ -138,7 +142,8 @@ def main() -> int:
         print("\n".join(f"{story.seed or 'named'}: {story}" for story in stories))
         return 0
     LOGS.mkdir(parents=True, exist_ok=True)
-    scenario = Scenario("outages", Path(__file__).with_name("inventory.yml"), LOGS / "settings.json")
+    name = "outages" + os.environ.get("CLUSTER", "")  # as in inventory.yml
+    scenario = Scenario(name, Path(__file__).with_name("inventory.yml"), LOGS / "settings.json")
     cluster = Cluster(scenario, scenario.state / "secrets", LOGS / "machines.log", MACHINES, MACHINES[:2], MACHINES[1:])
     settings.write_variables(cluster, settings.read_variables(cluster))
     if arguments.destroy:

@@ -13,8 +13,9 @@ from outages.faults import KINDS
 SEEDS = range(1, 41)
 OPERATIONS = ("none", "site", "restart", "backup", "drain")
 FAULTS = [kind for kind in KINDS if kind != "paused"]
-# What no seed draws. The whole test runs this round too.
+# What no seed draws. The whole test runs it as round 0.
 REFUSED_RELOAD = "killed:mesos_slave:node3 bad-reload"
+ROUNDS = (*SEEDS, 0)
 ALL_OPERATIONS = (*OPERATIONS, "bad-reload")
 MACHINES, RANKS = ("node1", "node2", "node3"), ("leader", "follower")
 
@@ -103,3 +104,7 @@ def read_story(text: str, upstream: bool = False) -> Story:
     if not faults or len(operations) > 1:
         raise ValueError(f"{text}: a round needs a fault, and has at most one operation")
     return Story(faults, operations[0], upstream=upstream)
+
+
+def take_story(number: int) -> Story:
+    return draw_story(number) if number else read_story(REFUSED_RELOAD, False)

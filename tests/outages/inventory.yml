@@ -3,7 +3,7 @@
 all:
   vars:
     aurora_cluster_provider: local
-    instances_local_cluster: outages
+    instances_local_cluster: outages{{ lookup('ansible.builtin.env', 'CLUSTER') }}
     instances_local_subnet: "{{ instances_local_cluster | aurora.cluster.local_subnet }}"
     instances_local_directory: /var/lib/aurora-cluster/{{ instances_local_cluster }}
     instances_local_packages: [default-jre-headless, libsasl2-modules, libsvn1, libzookeeper-java, python3-jinja2] # the image of the scenario ha

@@ -30,8 +30,8 @@ def clone(tmp_path) -> Path:
     (clone / "changelogs/fragments/new.yml").write_text("---\nminor_changes:\n  - site - does something new.\n")
     git(clone, "add", "--all")
     git(clone, "commit", "--quiet", "--message", "Do something new")
-    (clone / "tests/passed").mkdir(exist_ok=True)
-    for part in subprocess.check_output([clone / "tools/long_test.sh"], text=True).split():
+    (clone / "tests/passed/outages").mkdir(parents=True, exist_ok=True)
+    for part in subprocess.check_output([clone / "tools/long_test.sh", "--records"], text=True).split():
         (clone / "tests/passed" / part).write_text(git(clone, "rev-parse", "HEAD") + "\n")
     git(clone, "add", "--all")
     git(clone, "commit", "--quiet", "--message", "Record the long tests")
@@ -68,6 +68,15 @@ def test_each_long_test_must_have_passed_since_the_last_release(clone):
     done = release(clone, "77.1.0")
     assert done.stderr.endswith("have not passed since the last release: make long-hosts long-ha\n")
     assert (done.returncode, git(clone, "status", "--porcelain")) == (1, "")
+
+
+def test_each_round_of_outages_must_have_passed_since_the_last_release(clone):
+    (clone / "tests/passed/outages/0").unlink()
+    (clone / "tests/passed/outages/40").write_text(git(clone, "rev-parse", "6f65dec2") + "\n")
+    git(clone, "commit", "--quiet", "--all", "--message", "Forget")
+    done = release(clone, "77.1.0")
+    assert done.stderr.endswith("release: make long-outages ROUNDS='0 40' AURORA=/path/to/archive.tar\n")
+    assert done.returncode == 1
 
 
 def test_clusters_of_earlier_releases_are_asked_for(clone):
