@@ -79,6 +79,16 @@ def test_each_round_of_outages_must_have_passed_since_the_last_release(clone):
     assert done.returncode == 1
 
 
+def test_all_rounds_of_outages_must_have_passed_on_the_same_files(clone):
+    with_other_records = git(clone, "rev-parse", "HEAD")
+    (clone / "README.md").write_text("changed")
+    git(clone, "commit", "--quiet", "--all", "--message", "Change")
+    (clone / "tests/passed/outages/6").write_text(with_other_records + "\n")
+    (clone / "tests/passed/outages/7").write_text(git(clone, "rev-parse", "HEAD") + "\n")
+    git(clone, "commit", "--quiet", "--all", "--message", "Record")
+    assert "make long-outages ROUNDS='7' " in release(clone, "77.1.0").stderr
+
+
 def test_clusters_of_earlier_releases_are_asked_for(clone):
     (clone / ".cache/taken-over").unlink()
     (clone / "tools/takeover.py").write_text("#!/bin/sh\necho asked; exit 3\n")
