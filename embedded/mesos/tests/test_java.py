@@ -205,6 +205,25 @@ def test_a_replica_ends_at_a_failed_write_and_recovers(root, program, zookeeper,
     assert start("b").ask("elect") == "elected"
 
 
+def test_a_replica_ends_at_a_failed_deletion_and_recovers(root, program, zookeeper, tmp_path):
+    def start(name):
+        return program(name, "ReplicatedLog", tmp_path / name, zookeeper, f"/deletion_{os.getpid()}")
+
+    a, b = (start(initialize(root, tmp_path / name).name) for name in "ab")
+    assert a.ask("elect") == "elected"
+    last = a.ask("append first 100").split()[1]
+    [file] = (tmp_path / "b").glob("*.log")
+    room = 600  # bytes: enough for the truncation, but not for the deletion of 100 keys
+    os.truncate(b.errors, 0)  # the limit applies to this file too
+    resource.prlimit(b.process.pid, resource.RLIMIT_FSIZE, (file.stat().st_size + room, resource.RLIM_INFINITY))
+    assert a.ask(f"truncate {last}").startswith("Position")
+    wait_for("the deletion fails", lambda: "batch delete failure" in b.errors.read_text())
+    assert b.process.wait(30) == 1
+    again = start("b")
+    assert again.ask("elect") == "elected"
+    assert again.ask("read").startswith("1 entries from first99 to first99")
+
+
 def test_a_log_can_be_let_go_and_opened_again(root, program, tmp_path):
     """Without ZooKeeper; Java finalizes log, reader and writer in any order."""
     status, lines = program("alone", "ReplicatedLog", initialize(root, tmp_path / "alone")).end()
