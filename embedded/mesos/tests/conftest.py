@@ -150,7 +150,7 @@ def kill_leftovers(directory: pathlib.Path) -> list[int]:
 @pytest.fixture(scope="session")
 def package() -> pathlib.Path:
     subprocess.run([sys.executable, HERE.parent / "build.py", PACKAGES], check=True)
-    return PACKAGES / "mesos_1.11.0-6_amd64.deb"
+    return PACKAGES / "mesos_1.11.0-7_amd64.deb"
 
 
 @pytest.fixture(scope="session")

@@ -26,7 +26,7 @@ def dpkg_deb(*arguments):
 
 
 def test_name_and_version(package):
-    assert dpkg_deb("--show", package).split() == ["mesos", "1.11.0-6"]
+    assert dpkg_deb("--show", package).split() == ["mesos", "1.11.0-7"]
     assert dpkg_deb("--field", package, "Architecture").strip() == "amd64"
 
 

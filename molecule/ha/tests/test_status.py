@@ -44,7 +44,7 @@ def test_a_member_that_is_missing_is_named_and_the_archive_tells_of_it_without_s
     assert {"/", "/mesos", "/aurora/scheduler"} <= {*files["zookeeper.txt"].splitlines()}
     for name in NAMES:
         assert "mesos-agent.service" in files[f"{name}/units.txt"]
-        assert "mesos 1.11.0-6" in files[f"{name}/versions.txt"].replace("\t", " ")
+        assert "mesos 1.11.0-7" in files[f"{name}/versions.txt"].replace("\t", " ")
     assert re.search(r"systemd.*Stopped", files[f"{lost}/journal/aurora-scheduler.service.log"])
 
 

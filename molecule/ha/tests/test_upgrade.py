@@ -56,7 +56,7 @@ def agents() -> dict[str, str]:
     return {agent["hostname"]: agent["id"] for agent in known if agent["active"]}
 
 
-def upgrade(packages: Path, scheduler: str, release: str = "1.11.0-6"):
+def upgrade(packages: Path, scheduler: str, release: str = "1.11.0-7"):
     variables = {**dict.fromkeys(MESOS, release), "aurora_scheduler_package_version": scheduler}
     variables["aurora_cluster_packages"] = {"directory": str(packages)}
     variables["backup_directory"] = str(packages.parent / "backups")
@@ -66,7 +66,7 @@ def upgrade(packages: Path, scheduler: str, release: str = "1.11.0-6"):
 def test_a_broken_version_stops_at_the_first_member_and_the_same_command_goes_back(packages):
     was, running, registered = versions()["one"], task()["assignedTask"]["taskId"], agents()
     leading, before = leader(UNIT), starts(UNIT)
-    run = upgrade(packages, BROKEN, "1.10.0-5")
+    run = upgrade(packages, BROKEN, "1.10.0-6")
     assert run.status != 0
     assert mesos() == {"1.10.0"}
     [touched] = [name for name, version in versions().items() if version == BROKEN]

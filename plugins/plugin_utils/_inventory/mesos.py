@@ -39,7 +39,7 @@ DISTRIBUTIONS = {
     DEFAULT: Distribution(
         title="Mesos 1.11",
         package="mesos",
-        version="1.11.0-6",
+        version="1.11.0-7",
         programs="/usr/sbin",
         library="mesos",
     ),

@@ -397,7 +397,7 @@ def test_a_release_stands_alone(beside, named):
 @pytest.mark.parametrize(
     ("variables", "package"),
     [
-        ({}, "mesos=1.11.0-6"),
+        ({}, "mesos=1.11.0-7"),
         ({"aurora_cluster_mesos_distribution": "clusterd"}, "aventer-mesos=1.11.0-0.9.0*"),
         (
             {"aurora_cluster_mesos_distribution": "clusterd", "mesos_master_package_version": "1.11.1"},
@@ -437,7 +437,7 @@ def test_a_directory_with_an_earlier_revision_of_mesos(tmp_path):
     make_deb(tmp_path / "mesos.deb", "mesos", "1.11.0-3")
     source = {"directory": str(tmp_path)}
     assert problems_of(aurora_cluster_packages=source, mesos_master_package_version="1.11.0-3") == []
-    (line,) = problems_of(aurora_cluster_packages=source, mesos_master_package_version="1.11.0-6")
+    (line,) = problems_of(aurora_cluster_packages=source, mesos_master_package_version="1.11.0-7")
     assert line.endswith("add that version (aurora.cluster.packages builds it), or change mesos_master_package_version")
 
 
