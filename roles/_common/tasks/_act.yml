@@ -47,7 +47,7 @@
       run_once: "{{ _common_checked.in_step }}"
 
     - name: Update one batch after another
-      ansible.builtin.include_tasks: _batch.yml
+      ansible.builtin.include_tasks: "{{ role_path }}/../_common/tasks/_batch.yml"
       loop: "{{ _common_order.batches }}"
       loop_control: {loop_var: _common_batch}
 

@@ -41,7 +41,7 @@
 
 - name: Carry out the plan, and stop at the first failure
   ansible.builtin.include_tasks:
-    file: _act.yml
+    file: "{{ role_path }}/../_common/tasks/_act.yml"
     apply: {any_errors_fatal: true}
   vars: &planned
     __aurora_cluster_plan: "{{ _common_plan }}" # hides the plan of an earlier playbook
@@ -50,6 +50,6 @@
 
 # The strategy free warns of any_errors_fatal, which takes no template.
 - name: Carry out the plan
-  ansible.builtin.include_tasks: _act.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/../_common/tasks/_act.yml"
   vars: *planned
   when: not _common_checked.in_step

@@ -42,13 +42,13 @@
         - not _common_unpacked.results[2].stat.exists
 
     - name: Unpack {{ _common_archive_url | basename }}
-      ansible.builtin.include_tasks: _unpack.yml
+      ansible.builtin.include_tasks: "{{ role_path }}/tasks/_unpack.yml"
       when:
         - not ansible_check_mode
         - not _common_unpacked.results[0].stat.exists
 
     - name: "Activate the unpacked archive: {{ _common_archive_url | basename }}"
-      ansible.builtin.include_tasks: _archive_link.yml
+      ansible.builtin.include_tasks: "{{ role_path }}/tasks/_archive_link.yml"
       when:
         - not ansible_check_mode
         - not _common_fetch_only or not _common_unpacked.results[1].stat.exists

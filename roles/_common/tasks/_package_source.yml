@@ -21,7 +21,7 @@
         _common_name: "{{ _common_url | regex_replace('^.*://') | regex_replace('[^A-Za-z0-9]+', '-') }}"
       block:
         - name: Find the system, which selects the repository of clusterd
-          ansible.builtin.include_tasks: machine.yml
+          ansible.builtin.include_tasks: "{{ role_path }}/tasks/machine.yml"
           when: _common_machine is undefined
 
         - name: Install the tools needed to add an apt repository
@@ -100,7 +100,7 @@
         - not ansible_check_mode
       block:
         - name: Fetch the package file
-          ansible.builtin.include_tasks: _fetch.yml
+          ansible.builtin.include_tasks: "{{ role_path }}/tasks/_fetch.yml"
           vars:
             _common_fetched: "{{ _common_package_source.deb }}"
             _common_checksum: "{{ _common_package_source.checksum }}"
@@ -125,4 +125,4 @@
 
   rescue:
     - name: "Report the installation failure: {{ _common_package_name }}"
-      ansible.builtin.import_tasks: _package_failed.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/_package_failed.yml"

@@ -2,7 +2,7 @@
 # The unit notes what it reads when it starts. So a run that was cut off between writing a setting and restarting is made good by
 # the next one, which a handler could not do.
 - name: "Check whether a restart is needed for {{ _common_about.title }}"
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/look.yml"
 
 - name: "Restart {{ _common_about.title }}"
   ansible.builtin.systemd_service:

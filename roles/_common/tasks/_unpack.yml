@@ -1,6 +1,6 @@
 ---
 - name: Fetch {{ _common_archive_url | basename }}
-  ansible.builtin.include_tasks: _fetch.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/_fetch.yml"
   vars:
     _common_fetched: "{{ _common_archive_url }}"
     _common_checksum: "{{ _common_archive_checksum }}"

@@ -1,6 +1,6 @@
 ---
 - name: Check the controller's secrets
-  ansible.builtin.include_tasks: check_secrets.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/check_secrets.yml"
   when: _common_witnesses is undefined
 
 - name: "Write the configuration and systemd units for {{ _common_about.title }}"

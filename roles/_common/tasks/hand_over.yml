@@ -18,11 +18,11 @@
     _common_saved_in: "{{ _common_place_for_state.path }}"
   block:
     - name: "Save the state on {{ _common_source }}"
-      ansible.builtin.include_tasks: save.yml
+      ansible.builtin.include_tasks: "{{ role_path }}/tasks/save.yml"
       when: inventory_hostname == _common_source
 
     - name: "Copy the state from {{ _common_source }}"
-      ansible.builtin.include_tasks: take_over.yml
+      ansible.builtin.include_tasks: "{{ role_path }}/tasks/take_over.yml"
       when: inventory_hostname != _common_source and inventory_hostname in groups[_common_component]
   always:
     # A module would need room for its own files, and the reason may be a full disk.

@@ -1,13 +1,13 @@
 ---
 - name: Check the controller's secrets
-  ansible.builtin.include_tasks: check_secrets.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/check_secrets.yml"
   when: _common_witnesses is undefined
 
 # One check skips a machine that has the wanted version. With _common_fetch_only, a machine with another version only downloads the
 # files: its daemons keep running, and the installation follows when they are restarted.
 - name: "Install the archive, or configure the package source: {{ _common_component }}"
   ansible.builtin.include_tasks:
-    file: "{{ (_common_install_method == 'archive') | ternary('_archive.yml', '_package_source.yml') }}"
+    file: "{{ role_path }}/tasks/{{ (_common_install_method == 'archive') | ternary('_archive.yml', '_package_source.yml') }}"
   when:
     - _common_install_method in ['archive', 'package']
     - _common_install_method == 'archive' or _common_package_source.url is defined or _common_package_source.deb is defined
@@ -28,4 +28,4 @@
       environment: "{{ _common_proxy }}"
   rescue:
     - name: "Report the installation failure: {{ _common_package_name }}"
-      ansible.builtin.import_tasks: _package_failed.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/_package_failed.yml"

@@ -1,19 +1,19 @@
 ---
 - name: "Gather facts about {{ _common_about.title }}"
-  ansible.builtin.include_tasks: look.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/look.yml"
   when: _common_fact not in ansible_facts | aurora.cluster._looks # else a play has
 
 - name: "Stop and disable {{ _common_about.title }}"
-  ansible.builtin.import_tasks: _stop.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/_stop.yml"
 
 # So that it does not count as a member with data when the machine joins again.
 - name: "Move aside the state of {{ _common_about.title }}"
-  ansible.builtin.include_tasks: _put_aside.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/_put_aside.yml"
   loop: "{{ ansible_facts[_common_fact].directories }}"
   loop_control: {loop_var: _common_directory_with_state}
 
 - name: "Remove the systemd units for {{ _common_about.title }}"
-  ansible.builtin.import_tasks: _remove_units.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/_remove_units.yml"
 
 # A unit of Mesos' package that other components need there is masked, as on any machine that is no member.
 - name: "Mask the packaged units for {{ _common_about.title }}"

@@ -1,11 +1,11 @@
 ---
 # Programs, settings and what the daemon has written stay. Without its unit the machine is no member any more for the plan.
 - name: "Gather facts about {{ _common_about.title }}"
-  ansible.builtin.include_tasks: look.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/look.yml"
   when: _common_fact not in ansible_facts | aurora.cluster._looks # else a play has
 
 - name: "Stop and disable {{ _common_about.title }}"
-  ansible.builtin.import_tasks: _stop.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/_stop.yml"
 
 - name: "Remove the systemd units for {{ _common_about.title }}"
-  ansible.builtin.import_tasks: _remove_units.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/_remove_units.yml"

@@ -7,6 +7,6 @@
   when: _common_seen.daemons | first in _common_seen.units
 
 - name: "Move the member's state aside: {{ _common_component }}"
-  ansible.builtin.include_tasks: _put_aside.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/_put_aside.yml"
   loop: "{{ _common_seen.directories }}"
   loop_control: {loop_var: _common_directory_with_state}

@@ -24,7 +24,7 @@
   loop_control: {loop_var: __item, index_var: __index}
 
 - name: "Replace the current state with the saved state: {{ _common_component }}"
-  ansible.builtin.include_tasks: _put_aside.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/_put_aside.yml"
   loop: "{{ _common_seen.directories }}"
   loop_control: {loop_var: _common_directory_with_state}
   vars: {_common_successor: replaced-by}

@@ -1,6 +1,6 @@
 ---
 - name: Check the controller's secrets
-  ansible.builtin.include_tasks: check_secrets.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/check_secrets.yml"
   when: _common_witnesses is undefined
 
 # A user or group that is there, from LDAP too, is taken as it is.

@@ -12,7 +12,7 @@
         _common_directory_with_state: "{{ aurora_scheduler_log_file_path }}"
 
     - name: Initialise a new replicated log
-      ansible.builtin.include_tasks: _initialise.yml
+      ansible.builtin.include_tasks: "{{ role_path }}/tasks/_initialise.yml"
       vars:
         __aurora_scheduler_began: false
 

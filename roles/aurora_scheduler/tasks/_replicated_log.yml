@@ -3,7 +3,7 @@
 # wrong for a member that joins a running one, which copies the log of the others. Settings are written after the logs of all are
 # initialised: while no scheduler has any, the cluster never began.
 - name: Gather facts about the Aurora scheduler
-  ansible.builtin.include_tasks: look.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/look.yml"
   when: "'aurora_cluster_aurora_scheduler' not in ansible_facts | aurora.cluster._looks"
 
 - name: Initialise the replicated log of a new Aurora cluster
@@ -39,4 +39,4 @@
         - not __aurora_scheduler_would_have
 
     - name: Initialise the replicated log
-      ansible.builtin.include_tasks: _initialise.yml
+      ansible.builtin.include_tasks: "{{ role_path }}/tasks/_initialise.yml"

@@ -1,7 +1,7 @@
 ---
 # One member's turn in a plan.
 - name: Install HAProxy
-  ansible.builtin.include_tasks: install.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/install.yml"
   when: "'cluster_balancer' not in __aurora_cluster_plan.installed[inventory_hostname] | default([])"
 
 - name: List the healthy instances of each route
@@ -12,10 +12,10 @@
   when: not ansible_check_mode
 
 - name: Configure the load balancer
-  ansible.builtin.import_tasks: configure.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/configure.yml"
 
 - name: Start the load balancer
-  ansible.builtin.import_tasks: service.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/service.yml"
 
 - name: Remove the keys that are no longer used
   aurora.cluster.component_files:
@@ -28,7 +28,7 @@
   when: __cluster_balancer_unused | length > 0
 
 - name: Check the health of the load balancer
-  ansible.builtin.import_tasks: health.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/health.yml"
 
 - name: Warn of routes that do not serve
   aurora.cluster.route_info:

@@ -8,7 +8,7 @@
     _common_user_home: "{{ __cluster_balancer_state }}"
 
 - name: Check the additional lines with HAProxy
-  ansible.builtin.include_tasks: _check_lines.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/_check_lines.yml"
   when: cluster_balancer_global_lines | length + cluster_balancer_frontend_lines | length + cluster_balancer_backend_lines | length > 0
 
 # service.yml restores the copy if HAProxy fails with the new files. After an interrupted run, the copy is better than the files.

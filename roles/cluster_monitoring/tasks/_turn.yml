@@ -1,15 +1,15 @@
 ---
 # One member's turn in a plan.
 - name: Install Prometheus
-  ansible.builtin.include_tasks: install.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/install.yml"
   # Not where a play before this one has seen the programs or brought them.
   when: "'cluster_monitoring' not in __aurora_cluster_plan.installed[inventory_hostname] | default([])"
 
 - name: Configure monitoring
-  ansible.builtin.import_tasks: configure.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/configure.yml"
 
 - name: Start the monitoring services
-  ansible.builtin.import_tasks: service.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/service.yml"
 
 - name: Check the health of the monitoring services
-  ansible.builtin.import_tasks: health.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/health.yml"

@@ -7,5 +7,5 @@
   register: __cluster_monitoring_node
 
 - name: Set up the node exporter
-  ansible.builtin.include_tasks: _node_exporter.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/_node_exporter.yml"
   when: __cluster_monitoring_node.steps | length > 0

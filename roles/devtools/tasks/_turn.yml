@@ -1,12 +1,12 @@
 ---
 # One member's turn in a plan.
 - name: Install the Aurora clients
-  ansible.builtin.include_tasks: install.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/install.yml"
   # Not where a play before this one has seen the programs or brought them.
   when: "'devtools' not in __aurora_cluster_plan.installed[inventory_hostname] | default([])"
 
 - name: Configure the Aurora clients
-  ansible.builtin.import_tasks: configure.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/configure.yml"
 
 - name: Check that the Aurora clients work
-  ansible.builtin.import_tasks: health.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/health.yml"

@@ -43,7 +43,7 @@
   changed_when: __firewall_compared.changed or __firewall_table.rc != 0 or not __firewall_table.stdout | aurora.cluster._match_rules(__wanted)
 
 - name: Update the rules
-  ansible.builtin.include_tasks: _change.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/_change.yml"
   when: __firewall_compared is changed and not ansible_check_mode
 
 - name: Write the units that load the rules at boot and after nftables.service

@@ -1,6 +1,6 @@
 ---
 - name: Generate the hosts file entries
-  ansible.builtin.import_tasks: _entries.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/_entries.yml"
 
 - name: Manage the cluster's entries in the hosts file
   aurora.cluster.hosts_file:

@@ -5,4 +5,4 @@
     update: true
 
 - name: Rerun the checks on this computer
-  ansible.builtin.include_tasks: _check.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/_check.yml"

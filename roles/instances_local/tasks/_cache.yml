@@ -1,10 +1,10 @@
 ---
 - name: Install missing tools
-  ansible.builtin.include_tasks: _tools.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/_tools.yml"
   when: __instances_local_missing | length > 0
 
 - name: Query apt again for this computer's Debian repositories
-  ansible.builtin.include_tasks: _archives.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/_archives.yml"
   when: __instances_local_answer.facts.apt_targets | length == 0
 
 - name: Determine the apt sources

@@ -38,7 +38,7 @@
     removes: "{{ instances_local_directory }}"
 
 - name: Remove the bridge's firewall rules
-  ansible.builtin.import_tasks: _firewall.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/_firewall.yml"
   vars:
     __instances_local_action: remove
 

@@ -1,18 +1,18 @@
 ---
 # One member's turn in a plan.
 - name: Install the Mesos master
-  ansible.builtin.include_tasks: install.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/install.yml"
   # Not where a play before this one has seen the programs or brought them.
   when: "'mesos_master' not in __aurora_cluster_plan.installed[inventory_hostname] | default([])"
 
 - name: Configure the Mesos master
-  ansible.builtin.import_tasks: configure.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/configure.yml"
 
 - name: Start the Mesos master
-  ansible.builtin.import_tasks: service.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/service.yml"
 
 - name: Check the health of the Mesos master
-  ansible.builtin.import_tasks: health.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/health.yml"
 
 - name: Protect the masters' znode with an ACL
   ansible.builtin.import_role:

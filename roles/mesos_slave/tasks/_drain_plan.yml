@@ -27,4 +27,4 @@
   run_once: true
 
 - name: Name the jobs with data on the agents
-  ansible.builtin.import_tasks: _drain_data.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/_drain_data.yml"

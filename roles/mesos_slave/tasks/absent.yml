@@ -1,6 +1,6 @@
 ---
 - name: Drain and deregister the Mesos agent
-  ansible.builtin.import_tasks: leave.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/leave.yml"
 
 - name: Stop and disable the Mesos agent and the Thermos observer
   ansible.builtin.import_role:

@@ -1,6 +1,6 @@
 ---
 - name: Check which task isolation features the machine supports
-  ansible.builtin.import_tasks: cgroups.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/cgroups.yml"
 
 - name: Configure the Mesos agent
   ansible.builtin.import_role:

@@ -1,6 +1,6 @@
 ---
 - name: Name the jobs with data on the agents, unless a plan has done so
-  ansible.builtin.include_tasks: _drain_data.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/_drain_data.yml"
   vars:
     __mesos_slave_together: true
   when: __mesos_slave_policies is not defined

@@ -1,11 +1,11 @@
 ---
 # The agents of a batch are drained together, so that none of their tasks moves to one that is drained next.
 - name: Gather facts about the Mesos agent
-  ansible.builtin.include_tasks: look.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/look.yml"
   when: "'aurora_cluster_mesos_slave' not in ansible_facts | aurora.cluster._looks"
 
 - name: Drain the agents in this batch
-  ansible.builtin.import_tasks: drain.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/drain.yml"
 
 - name: Stop the drained Mesos agent
   ansible.builtin.systemd_service:
@@ -14,7 +14,7 @@
   when: "'mesos-agent.service' in ansible_facts['aurora_cluster_mesos_slave'].units"
 
 - name: Deregister the agents in this batch
-  ansible.builtin.import_tasks: deregister.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/deregister.yml"
 
 - name: Remove the old agent ID
   ansible.builtin.file:
@@ -23,4 +23,4 @@
   when: ansible_facts['aurora_cluster_mesos_slave'].settings is not none
 
 - name: Gather facts about the Mesos agent again
-  ansible.builtin.include_tasks: look.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/look.yml"

@@ -1,8 +1,8 @@
 ---
 - name: Restart the Mesos agent without reconfiguring it
-  ansible.builtin.import_tasks: service.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/service.yml"
   vars:
     _common_restart: true
 
 - name: Check the health of the Mesos agent
-  ansible.builtin.import_tasks: health.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/health.yml"

@@ -1,19 +1,19 @@
 ---
 # One member's turn in a plan.
 - name: Install the ZooKeeper server
-  ansible.builtin.include_tasks: install.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/install.yml"
   # Not where a play before this one has seen the programs or brought them.
   when: "'zookeeper' not in __aurora_cluster_plan.installed[inventory_hostname] | default([])"
 
 - name: Configure the ZooKeeper server
-  ansible.builtin.import_tasks: configure.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/configure.yml"
 
 - name: Start the ZooKeeper server
-  ansible.builtin.import_tasks: service.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/service.yml"
 
 - name: Check the health of the ZooKeeper server
-  ansible.builtin.import_tasks: health.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/health.yml"
 
 # Before the masters and the schedulers start: with the data may have come passwords of another time.
 - name: Set the ACLs of the cluster's znodes
-  ansible.builtin.import_tasks: _znodes.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/_znodes.yml"

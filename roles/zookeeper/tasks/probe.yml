@@ -1,6 +1,6 @@
 ---
 - name: Gather facts about the ZooKeeper server
-  ansible.builtin.include_tasks: look.yml
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/look.yml"
 
 - name: Group the machines by state
   ansible.builtin.import_role:
