@@ -12,17 +12,15 @@ import traceback
 from collections.abc import Iterator
 from pathlib import Path
 
+from records import digest_checkout, list_passed, record_run
 from scenario import ROOT, Scenario
 
 from outages import machines, settings, truth, workload
 from outages.cluster import UNITS, Cluster, require, wait_until_right
-from outages.draw import MACHINES, ROUNDS, Story, read_story, take_story
-from outages.progress import Progress, describe_tree
-from outages.records import record_round
+from outages.draw import MACHINES, ROUNDS, Story, name_record, read_story, take_story
 from outages.rounds import Round, find_problem
 
 LOGS = ROOT / ".cache/outages"
-RECORDS = ROOT / "tests/passed/outages"
 
 
 def describe_upstream() -> dict[str, str]:
@@ -83,10 +81,12 @@ def play_round(cluster: Cluster, story: Story) -> bool:
 
 def play_rounds(cluster: Cluster, stories: list[Story], keep: bool) -> Iterator[Story]:
     """Yield each round that has passed."""
+    digest = digest_checkout()
     try:
         for story in stories:
             passed = play_round(cluster, story)
-            record_round(RECORDS, story, os.environ.get("TESTED_COMMIT", "") if passed else "")
+            if test := name_record(story):
+                record_run(test, digest, passed)
             if passed:
                 yield story
             elif keep:
@@ -99,19 +99,14 @@ def play_rounds(cluster: Cluster, stories: list[Story], keep: bool) -> Iterator[
 
 
 def continue_all(cluster: Cluster, stories: list[Story], keep: bool) -> int:
-    """Run the rounds that have not passed on this tree, and return how many have passed now."""
-    tree = describe_tree(ROOT) + describe_upstream()["aurora_scheduler_archive_checksum"]
-    progress = Progress(LOGS / "progress", tree)
-    if earlier := progress.list_passed():
-        print(f"{len(earlier)} rounds have passed on this tree. To repeat them, remove {progress.file}", flush=True)
+    """Run the rounds that have not passed on this product, and return how many have passed now."""
+    passed = list_passed(digest_checkout())
+    remaining = [story for story in stories if name_record(story) not in passed]
+    if earlier := len(stories) - len(remaining):
+        print(f"{earlier} rounds have passed on this product. To repeat them, name them in ROUNDS", flush=True)
     if cluster.scenario.state.exists():
         machines.destroy(cluster)  # a killed run leaves its faults
-    for story in play_rounds(cluster, [story for story in stories if story.name not in earlier], keep):
-        progress.add(story.name)
-    passed = len(progress.list_passed())
-    if passed == len(stories):
-        progress.file.unlink()
-    return passed
+    return earlier + len(list(play_rounds(cluster, remaining, keep)))
 
 
 def read_arguments() -> tuple[argparse.Namespace, list[Story]]:

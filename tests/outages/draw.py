@@ -108,3 +108,10 @@ def read_story(text: str, upstream: bool = False) -> Story:
 
 def take_story(number: int) -> Story:
     return draw_story(number) if number else read_story(REFUSED_RELOAD, False)
+
+
+def name_record(story: Story) -> str:
+    """Return the round's name in tests/records.txt. A round of one's own has none."""
+    if story != take_story(story.seed):
+        return ""
+    return f"outages-{story.seed}-upstream" if story.upstream else f"outages-{story.seed}"

@@ -179,15 +179,16 @@ def test_what_is_left_out_is_named_and_fails_ci(tmp_path, missing, ci):
 
 @pytest.mark.parametrize("left_out", ["", "no Python 3.8"])
 def test_only_a_complete_run_counts_for_a_release(tmp_path, left_out):
-    for directory in ("tools", ".cache/venv/bin"):
-        (tmp_path / directory).mkdir(parents=True)
+    (tmp_path / "tools").mkdir()
     programs = {
-        "tools/make": "true",
+        "tools/make": 'echo "$@"',
         "tools/left_out.sh": f"printf '{left_out}'",
-        ".cache/venv/bin/git": '[ "$1" = status ] || echo tree',
+        "tools/records.py": 'touch "recorded-$1"; shift; "$@"',
     }
     for name, script in programs.items():
         (tmp_path / name).write_text(f"#!/bin/sh\n{script}\n")
         (tmp_path / name).chmod(0o755)
-    make(tmp_path, "test-all", "false", MAKE="tools/make")
-    assert (tmp_path / ".cache/tested").exists() == (not left_out)
+    make(tmp_path, "test-all", "false", MAKE="tools/make", MAKEFLAGS="--dry-run")
+    assert not (tmp_path / "recorded-test-all").exists()
+    assert make(tmp_path, "test-all", "false", MAKE="tools/make").endswith(" test test-rest\n")
+    assert (tmp_path / "recorded-test-all").exists() == (not left_out)

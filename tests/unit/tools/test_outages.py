@@ -3,15 +3,10 @@
 
 from __future__ import annotations
 
-import subprocess
-from pathlib import Path
-
 import pytest
 from outages.cluster import Failed, Outcome
-from outages.draw import MACHINES, OPERATIONS, ROUNDS, SEEDS, draw_story, read_story, take_story
+from outages.draw import MACHINES, OPERATIONS, SEEDS, draw_story, name_record, read_story, take_story
 from outages.faults import KINDS
-from outages.progress import Progress, describe_tree
-from outages.records import record_round
 from outages.verdicts import find_wrong_blame, names_cause, read_verdict
 
 
@@ -64,35 +59,12 @@ def test_a_run_that_stops_must_name_machine_and_cause_together():
     assert not names_cause(Outcome(2, "Query node1, node2\n- node1: zookeeper is stopped"), faults)
 
 
-def test_a_passed_round_counts_only_for_the_same_files(tmp_path):
-    def read_progress():
-        return Progress(tmp_path / ".git/progress", describe_tree(tmp_path))
+def test_the_rounds_that_a_release_asks_for_get_these_records(monkeypatch, pytestconfig):
+    monkeypatch.syspath_prepend(pytestconfig.rootpath / "tools")
+    from release_gate import ROUNDS
 
-    subprocess.run(["git", "init", "--quiet", tmp_path], check=True)
-    (tmp_path / "site.yml").write_text("old")
-    read_progress().add("7")
-    (tmp_path / "tests/passed").mkdir(parents=True)
-    (tmp_path / "tests/passed/ha").write_text("a record")
-    assert read_progress().list_passed() == {"7"}
-    (tmp_path / "site.yml").write_text("new")
-    assert read_progress().list_passed() == set()
+    assert {name_record(take_story(number)) for number in range(6)} == {*ROUNDS}
 
 
-def test_a_release_asks_for_the_record_of_each_round(tmp_path):
-    for number in ROUNDS:
-        record_round(tmp_path / "outages", take_story(number), "abc")
-    asked = subprocess.check_output([Path(__file__).parents[3] / "tools/long_test.sh", "--records"], text=True).split()
-    written = {str(file.relative_to(tmp_path)): file.read_text() for file in tmp_path.glob("*/*")}
-    assert written == {name: "abc\n" for name in asked if name.startswith("outages")}
-
-
-def test_a_round_without_a_commit_loses_its_record(tmp_path):
-    record_round(tmp_path, take_story(7), "abc")
-    record_round(tmp_path, take_story(7), "")
-    assert list(tmp_path.iterdir()) == []
-
-
-def test_a_round_of_ones_own_leaves_the_records_alone(tmp_path):
-    record_round(tmp_path, take_story(0), "abc")
-    record_round(tmp_path, read_story("cut-off:node2 backup"), "def")
-    assert (tmp_path / "0").read_text() == "abc\n"
+def test_a_round_of_ones_own_has_no_record():
+    assert name_record(read_story("cut-off:node2 backup")) == ""

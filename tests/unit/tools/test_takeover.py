@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""tools/takeover.py reports what a cluster has lost; on machines, `make release` runs it."""
+"""tools/takeover.py reports what a cluster has lost, and records the result."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ import threading
 import time
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
+from unittest import mock
 
 import pytest
 
@@ -83,14 +84,20 @@ def test_a_request_fails_unless_it_gets_the_page(load):
     assert "ConnectionRefusedError" in page.find_problem()
 
 
-def test_single_takeovers_add_up_only_for_the_same_files(load, tmp_path):
-    record = load("takeover").record_takeover
-    released = ["0bd57f2", "d70a26b"]
-    record(tmp_path, "old", "0bd57f2", released)
-    record(tmp_path, "new", "d70a26b", released)
-    assert not (tmp_path / "taken-over").exists()
-    record(tmp_path, "new", "0bd57f2", released)
-    assert (tmp_path / "taken-over").read_text() == "new\n"
+def test_a_takeover_is_recorded_under_the_version_of_its_release(load, monkeypatch):
+    takeover, recorded = load("takeover"), []
+    monkeypatch.setattr(takeover, "find_releases", lambda: {"1.0.0": "a", "1.1.0": "b"})
+    monkeypatch.setattr(takeover, "digest_product", {"a": "A", "b": "B", "after b": "B", "c": "C", "now": "N"}.get)
+    monkeypatch.setattr(takeover, "add_record", lambda *record: recorded.append(record))
+    monkeypatch.setattr(takeover, "take_over", mock.Mock())
+    for name in ("1.0.0", "after b", "c"):
+        takeover.run_takeover(name, "now", keep=False)
+    takeover.run_takeover("a", "now", keep=True)
+    assert [call.args[0] for call in takeover.take_over.call_args_list] == ["a", "after b", "c", "a"]
+    takeover.take_over.side_effect = takeover.Failed("a task is lost")
+    with pytest.raises(takeover.Failed):
+        takeover.run_takeover("a", "now", keep=True)
+    assert recorded == [("takeover-1.0.0", "N", True), ("takeover-1.1.0", "N", True), ("takeover-1.0.0", "N", False)]
 
 
 def test_only_rows_of_a_plan_are_new_components(load):
