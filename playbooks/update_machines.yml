@@ -95,6 +95,7 @@
         tasks_from: _drain_plan
       vars:
         mesos_slave_drain_agents: "{{ __aurora_cluster_updates.drains | aurora.cluster.agent_names(hostvars) }}"
+        __mesos_slave_drain_batches: "{{ __aurora_cluster_updates.batches }}"
       when: __aurora_cluster_updates.drains | length > 0
 
     - name: Refuse unsafe updates

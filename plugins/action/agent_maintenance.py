@@ -14,6 +14,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.drain_p
     Progress,
     describe_timeout,
 )
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.drain_turns import drain_in_turn
 
 PAUSE = 2  # seconds between two steps
 TAKING_OVER = 120  # seconds in which another master or scheduler has to lead, or the only one again
@@ -23,12 +24,30 @@ REGISTERING = 20  # seconds that an agent which was just started may take until 
 class ActionModule(Action):
     def run(self, tmp: None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result = super().run(tmp, task_vars)
-        drains = self._task.args.get("state") == "drained" and not self._task.check_mode
+        self.task_vars = task_vars
+        state, agents = self._task.args.get("state"), self._task.args.get("agents")
+        if state == "drained" and self._task.args.get("in_turn") and not self._task.check_mode:
+            return {**result, **drain_in_turn(agents, self.reach_state, self.wait_for_routes)}
+        return {**result, **self.reach_state(state, agents)}
+
+    def wait_for_routes(self, agent: str) -> dict[str, Any]:
+        given = self._task.args
+        Display().display(f"{agent} is drained next, when the instances that have moved answer")
+        limits = {"timeout": given.get("timeout", 600), "overload": given.get("overload", False)}
+        return self._execute_module(
+            module_name="aurora.cluster.route_info",
+            module_args={**given["in_turn"], **limits, "agents": [agent], "at_risk": True},
+            task_vars=self.task_vars,
+        )
+
+    def reach_state(self, state: str, agents: list[str]) -> dict[str, Any]:
+        result: dict[str, Any] = {}
+        drains = state == "drained" and not self._task.check_mode
         deadline = Deadline(int(self._task.args.get("timeout", 600)))
         self.progress = Progress()
         self.began = self.last_answer = time.monotonic()
         while True:
-            answer, waited = self.take_step(deadline.overdue, task_vars)
+            answer, waited = self.take_step({"state": state, "agents": agents, "overdue": deadline.overdue})
             result.update(answer, changed=result.get("changed", False) or answer.get("changed", False))
             unknown = answer.get("unknown") or []
             may_register = unknown and drains and waited < REGISTERING
@@ -51,13 +70,13 @@ class ActionModule(Action):
             result["waited"] = round(time.monotonic() - self.began, 1)
         return result
 
-    def take_step(self, overdue: bool, task_vars: dict[str, Any] | None) -> tuple[dict[str, Any], float]:
+    def take_step(self, step: dict[str, Any]) -> tuple[dict[str, Any], float]:
         """Run the module, and repeat it while no master or scheduler leads. Return its answer, and the seconds since the start."""
         while True:
             answer = self._execute_module(
                 module_name="aurora.cluster.agent_maintenance",
-                module_args={**self._task.args, "overdue": overdue},
-                task_vars=task_vars,
+                module_args={**self._task.args, **step},
+                task_vars=self.task_vars,
             )
             waited = time.monotonic() - self.began
             if not answer.pop("absent", False) or time.monotonic() - self.last_answer >= TAKING_OVER:

@@ -22,8 +22,10 @@ options:
       - With V(drained), the agents have no tasks and get no new ones.
       - With V(active), they get tasks again.
       - With V(gone), they are deregistered from Mesos. Stop the agents first, because an agent that is V(gone) can never register again under its id.
+      - The action plugin uses the other values for O(in_turn). V(checked) only checks the free resources.
+        With V(closed), the agents keep their tasks and get no new ones. V(open) undoes V(closed).
     type: str
-    choices: [drained, active, gone]
+    choices: [drained, active, gone, checked, closed, open]
     required: true
   agents:
     description: The names under which the agents are registered. Names unknown to Mesos are skipped with a warning.
@@ -67,6 +69,13 @@ options:
     type: bool
     default: false
     version_added: 1.0.0
+  in_turn:
+    description:
+      - The options C(routes) and C(members) of M(aurora.cluster.route_info), to drain one agent after another.
+      - All O(agents) are closed first. Each turn waits until the instances that have moved answer.
+      - After a failure, the agents whose drain has not begun are reopened.
+    type: dict
+    version_added: 1.3.0
   overdue:
     description: Internal. The action plugin sets it when O(timeout) is over.
     type: bool
@@ -110,6 +119,12 @@ unknown:
   type: list
   elements: str
   version_added: 0.3.0
+open:
+  description: The agents that still get new tasks.
+  returned: when O(state=checked)
+  type: list
+  elements: str
+  version_added: 1.3.0
 held:
   description: The jobs whose SLA policy protected a task on the agents in the last step.
   returned: when O(state=drained)
@@ -153,7 +168,8 @@ def drain(mesos: maintenance.Mesos, aurora: maintenance.Aurora, state: dict, wan
         maintenance.override_policies(aurora, held, wanted["strict_sla"])
     # Its tasks are not known before it is back, and it must not be taken for empty.
     left.update({} if only_tell else {name: [] for name in maintenance.returning(state, names)})
-    return {"changed": bool(begins) or overriding, "left": left, "held": sla.list_jobs(held)}
+    unfinished = any(not maintenance.drained(agent) for agent in maintenance.registered(state, names).values())
+    return {"changed": unfinished or overriding, "left": left, "held": sla.list_jobs(held)}
 
 
 def change(module: AnsibleModule) -> dict:
@@ -164,6 +180,12 @@ def change(module: AnsibleModule) -> dict:
     unknown = sorted({*wanted["agents"]} - known)
     if wanted["state"] == "drained":
         return {"unknown": unknown, **drain(mesos, aurora, state, wanted, only_tell)}
+    if wanted["state"] == "checked":
+        still_open = maintenance.check_batch(state, wanted["agents"], wanted["overload"])
+        return {"unknown": unknown, "changed": False, "left": {}, "open": still_open}
+    if wanted["state"] in ("closed", "open"):
+        changed = maintenance.set_closed(mesos, state, wanted["agents"], wanted["state"] == "closed", only_tell)
+        return {"unknown": unknown, "changed": changed, "left": {}}
     step = {"active": maintenance.reopen, "gone": maintenance.forget}[wanted["state"]]
     return {"unknown": unknown, "changed": step(mesos, aurora, state, wanted["agents"], only_tell), "left": {}}
 
@@ -172,13 +194,18 @@ def change(module: AnsibleModule) -> dict:
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
-            "state": {"type": "str", "choices": ["drained", "active", "gone"], "required": True},
+            "state": {
+                "type": "str",
+                "choices": ["drained", "active", "gone", "checked", "closed", "open"],
+                "required": True,
+            },
             "agents": {"type": "list", "elements": "str", "required": True},
             "masters": {"type": "list", "elements": "dict", "required": True, "options": MEMBER},
             "schedulers": {"type": "list", "elements": "dict", "default": [], "options": MEMBER},
             "timeout": {"type": "int", "default": 600},
             "overload": {"type": "bool", "default": False},
             "strict_sla": {"type": "bool", "default": False},
+            "in_turn": {"type": "dict"},
             "overdue": {"type": "bool", "default": False},
         },
         supports_check_mode=True,

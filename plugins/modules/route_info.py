@@ -13,6 +13,7 @@ description:
   - Asks the balancers. An instance is healthy if it passes the check of every balancer that answers.
   - With O(agents), the module waits until the instances that have moved to other agents answer. It warns if the drain takes a route's last instance.
   - It fails instead if that route has an instance which should answer on another agent by now.
+  - If the route's instances are on several of these agents, the module returns RV(in_turn) instead.
 options:
   routes:
     description: The routes, each with C(name), C(job) and C(backend).
@@ -32,6 +33,17 @@ options:
     description: Whether O(agents) are drained at the same time. Otherwise, the module looks at the drain of each agent by itself.
     type: bool
     default: true
+  batches:
+    description: For a plan, O(agents) in the batches in which they are drained. It takes the place of O(together).
+    type: list
+    elements: list
+    default: []
+    version_added: 1.3.0
+  at_risk:
+    description: Whether a route is known to depend on the batch of O(agents). The module then fails if it cannot tell which instances answer.
+    type: bool
+    default: false
+    version_added: 1.3.0
   timeout:
     description: Seconds to wait for moved instances. With V(0), and in check mode, the module only warns.
     type: int
@@ -69,6 +81,12 @@ healthy:
   returned: success
   type: dict
   sample: {"shop.example.org": ["agent1:31729", "agent2:31664"]}
+in_turn:
+  description: A sentence for each route that stays available only if the agents of a batch are drained in turn.
+  returned: success
+  type: list
+  elements: str
+  version_added: 1.3.0
 errors:
   description: Why balancers did not answer.
   returned: success
@@ -104,6 +122,8 @@ def main() -> None:
             "members": {"type": "dict", "required": True},
             "agents": {"type": "list", "elements": "str", "default": []},
             "together": {"type": "bool", "default": True},
+            "batches": {"type": "list", "elements": "list", "default": []},
+            "at_risk": {"type": "bool", "default": False},
             "timeout": {"type": "int", "default": 0},
             "overload": {"type": "bool", "default": False},
             "before": {"type": "dict"},
@@ -111,15 +131,16 @@ def main() -> None:
         supports_check_mode=True,
     )
     params = module.params
+    in_turn = []
     if params["agents"] and {"mesos_master", "aurora_scheduler"} <= {*params["members"]}:
-        prepare_drain(module)
+        in_turn = prepare_drain(module)
     if params["before"] is not None:
         warn_of_outages(module)
     servers, errors = routes.ask_balancers(params["members"]["cluster_balancer"])
     healthy = {
         route["name"]: sorted(servers[route["backend"]]) for route in params["routes"] if route["backend"] in servers
     }
-    module.exit_json(changed=False, healthy=healthy, errors=errors)
+    module.exit_json(changed=False, healthy=healthy, errors=errors, in_turn=in_turn)
 
 
 if __name__ == "__main__":

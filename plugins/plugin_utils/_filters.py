@@ -47,6 +47,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._packages import (
     scheduler_kind,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import (
+    batches,
     deployed_secrets,
     hosts_files,
     hosts_of_plays,
@@ -177,6 +178,7 @@ class FilterModule(Filters):
             "_passed_deadlines": machine_updates.list_passed_deadlines,
             "_machine_plan": machine_updates.machine_plan,
             "_machine_turns": machine_updates.machine_turns,
+            "_batches": batches.split_batches,
             "_machine_step": machines.next_step,
             "_our_software": ownership.list_software,
             "_removal_plan": ownership.show_removal,

@@ -1,5 +1,5 @@
 ---
-# Drains the agents of __leaving together, so that no task moves to an agent that is drained next.
+# Drains the agents of __leaving as one batch, so that no task moves to an agent that is drained next.
 - name: Record that this playbook drains the agent
   aurora.cluster.machine_updates:
     state: draining

@@ -104,6 +104,8 @@ class Outlook(NamedTuple):
     last: bool  # whether it takes all instances that answer
     coming: list[str]  # instances that should answer on other agents, but do not yet
     wait: bool  # whether there is still hope for one of them
+    holders: tuple[str, ...] = ()  # the leaving agents that have its instances
+    room: bool = True  # whether any other agent takes tasks
 
 
 def foresee(
@@ -133,8 +135,10 @@ def foresee(
         elif host not in leaving:
             coming.append(name)
             wait = wait or task["taskEvents"][-1]["timestamp"] / 1000 > since
+    staying = {*open_agents} - {*leaving}
     # Without such an agent, an instance of a job with `host: limit:1` waits for the very agent that is away.
-    if {*open_agents} - {*leaving} - used:
+    if staying - used:
         coming += [name for name, _status in unplaced]
         wait = wait or (waited < PLACING and any(status != "THROTTLED" for _name, status in unplaced))
-    return Outlook(here and not elsewhere, sorted(coming), here and wait)
+    holders = tuple(agent for agent in leaving if agent in used)
+    return Outlook(here and not elsewhere, sorted(coming), here and wait, holders, bool(staying))

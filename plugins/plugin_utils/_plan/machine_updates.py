@@ -13,10 +13,11 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.module_utils._computer import computer
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import agent_names
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import agent_names, setting
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import select_looks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import machines
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.batches import split_batches
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import leads
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
 
@@ -69,7 +70,41 @@ def machine_plan(
     # dataclasses cannot copy Ansible's own dictionaries.
     options = {host: machines.Wish(**{**wish, "versions": {**wish["versions"]}}) for host, wish in wishes.items()}
     looks = {host: hostvars[host][SEEN] for host in hosts}
-    return machines.plan(looks, groups, leaders, drained, options, computer())
+    plan = machines.plan(looks, groups, leaders, drained, options, computer())
+    batches = list_drain_batches(plan, setting(hostvars, groups, "mesos_slave_serial"))
+    plan["batches"] = [agent_names(batch, hostvars) for batch in batches]
+    with_tasks = {task["agent"] for task in state["tasks"]}
+    unfinished = [host for host in drained if agent_names([host], hostvars)[0] in with_tasks]
+    plan["refusals"] += refuse_unfinished_drains(plan, unfinished)
+    return plan
+
+
+def list_drain_batches(plan: Mapping[str, Any], serial: Any) -> list[list[str]]:
+    """Return the machines that may be drained, in the batches of the playbook's plays."""
+    resumed, agents, members = [], [], []
+    for host, row in plan["rows"].items():
+        if row["turn"] == machines.RESUMED + machines.TURN_AGENTS:
+            resumed.append(host)
+        elif row["turn"] == machines.TURN_AGENTS:
+            agents.append(host)
+        else:
+            members.append([host])
+    drains = {*plan["drains"]}
+    batches = [resumed, *split_batches(agents, serial), *members]
+    return [leaving for batch in batches if (leaving := [host for host in batch if host in drains])]
+
+
+def refuse_unfinished_drains(plan: Mapping[str, Any], unfinished: list[str]) -> list[str]:
+    """An interrupted drain in turn leaves closed agents with tasks. A reboot must not take these agents for empty."""
+    found = []
+    for host in unfinished:
+        row = plan["rows"][host]
+        if row["turn"] and not row["drain"] and row["wish"]["reboot"] != machines.NEVER:
+            found.append(
+                f"{host}: a drain has closed the agent, but tasks still run there. "
+                f"Run aurora.cluster.drain or aurora.cluster.undrain with -e machines={host} first."
+            )
+    return found
 
 
 def machine_turns(hostvars: Mapping[str, Any], turn: str) -> list[str] | str:

@@ -8,9 +8,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible.utils.helpers import pct_to_int
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import plan, recovery, resize, states
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.batches import split_batches
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.client_ports import CUTS_OFF
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import Looks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import (
@@ -87,10 +87,4 @@ def list_batches(turns: Mapping[str, str], hostvars: Any, component: str, serial
     rolling = [host for host, turn in turns.items() if turn == TURN_ROLL]
     rolling.sort(key=lambda host: plan.rank_member(hostvars[host], component))
     waiting = [host for host, turn in turns.items() if turn == TURN_JOIN] + rolling
-    sizes = [pct_to_int(size, len(waiting)) for size in (serial if isinstance(serial, list) else [serial])] or [1]
-    batches: list[list[str]] = []
-    while waiting:
-        size = max(sizes[min(len(batches), len(sizes) - 1)], 1)
-        batches.append(waiting[:size])
-        waiting = waiting[size:]
-    return batches
+    return split_batches(waiting, serial)

@@ -22,8 +22,17 @@
     routes: "{{ hostvars | aurora.cluster._routes(groups) }}"
     members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
     agents: "{{ mesos_slave_drain_agents }}"
-    together: "{{ __mesos_slave_together | default(false) }}"
+    batches: "{{ __mesos_slave_drain_batches | default(mesos_slave_drain_agents | aurora.cluster._batches(__mesos_slave_size)) }}"
+  vars:
+    __mesos_slave_size: "{{ '100%' if __mesos_slave_together | default(false) else hostvars | aurora.cluster.setting(groups, 'mesos_slave_serial') }}"
+  register: __mesos_slave_planned_routes
   when: hostvars | aurora.cluster._routes(groups) | length > 0
+  run_once: true
+
+- name: Show the batches that are drained in turn
+  aurora.cluster.show:
+    lines: "{{ __mesos_slave_planned_routes.in_turn }}"
+  when: __mesos_slave_planned_routes.in_turn | default([]) | length > 0
   run_once: true
 
 - name: Name the jobs with data on the agents

@@ -12,7 +12,15 @@
     agents: "{{ mesos_slave_drain_agents }}"
     timeout: "{{ __mesos_slave_drain.timeout }}"
     overload: "{{ __mesos_slave_drain.overload }}"
+  register: __mesos_slave_batch_routes
   when: hostvars | aurora.cluster._routes(groups) | length > 0
+  run_once: true
+
+# Earlier batches have moved tasks since the plan.
+- name: Show why the agents are drained in turn, unless a plan has done so
+  aurora.cluster.show:
+    lines: "{{ __mesos_slave_batch_routes.in_turn }}"
+  when: __mesos_slave_batch_routes.in_turn | default([]) is not subset(__mesos_slave_planned_routes.in_turn | default([]))
   run_once: true
 
 - name: Drain the Mesos agents
@@ -24,5 +32,10 @@
     timeout: "{{ __mesos_slave_drain.timeout }}"
     strict_sla: "{{ __mesos_slave_drain.strict_sla }}"
     overload: "{{ __mesos_slave_drain.overload }}"
+    in_turn: "{{ __mesos_slave_turns if __mesos_slave_batch_routes.in_turn | default([]) else omit }}"
+  vars:
+    __mesos_slave_turns:
+      routes: "{{ hostvars | aurora.cluster._routes(groups) }}"
+      members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
   register: __mesos_slave_drained
   run_once: true

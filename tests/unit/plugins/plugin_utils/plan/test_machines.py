@@ -4,7 +4,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import machines
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import machine_updates, machines
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.machines import Wish
 
 CORE, AGENTS = ["core1", "core2", "core3"], ["agent1", "agent2"]
@@ -228,3 +228,21 @@ def test_the_table_tells_containers_held_packages_and_the_controller():
     assert "kept back by apt (not updated): zookeeper." in said
     assert "The security update of zookeeper is not installed on agent1: it is on hold." in said
     assert "core1 will not be rebooted because this playbook is running on it" in said
+
+
+def test_batches_count_machines_that_are_not_drained():
+    agents = [f"agent{number}" for number in range(1, 8)]
+    looks = {host: seen() for host in [*CORE, "tools", *agents]}
+    looks["agent7"] = seen(begun={"release": "", "installed": "", "drained": True, "waiting": None})
+    found = plan(looks, drained=["agent2"], groups={**GROUPS, "mesos_slave": [*agents, *CORE[:2]]}, reboot="always")
+    batches = machine_updates.list_drain_batches(found, [1, "30%"])
+    assert batches == [["agent7"], ["agent1"], ["agent3"], ["agent4", "agent5"], ["agent6"], ["core1"], ["core2"]]
+
+
+@pytest.mark.parametrize(
+    ("reboot", "ours", "refused"), [("always", False, True), ("never", False, False), ("always", True, False)]
+)
+def test_a_closed_agent_is_not_rebooted_with_its_tasks(reboot, ours, refused):
+    begun = {"release": "", "installed": "", "drained": True, "waiting": None} if ours else {}
+    found = plan({"agent1": seen(updates=[UPDATE], begun=begun)}, drained=["agent1"], reboot=reboot)
+    assert bool(machine_updates.refuse_unfinished_drains(found, ["agent1"])) is refused
