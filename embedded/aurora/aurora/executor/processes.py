@@ -43,18 +43,17 @@ def tell(pids: Iterable[int], number: int) -> None:
             os.kill(pid, number)
 
 
-def find_pipe(pid: int, descriptor: int) -> str:
-    """Return the name of the pipe that a process has there, or ""."""
+def name_program(pid: int) -> str:
+    """Return "" for a process that has ended."""
     with contextlib.suppress(OSError):
-        if (name := os.readlink(f"/proc/{pid}/fd/{descriptor}")).startswith("pipe:"):
-            return name
+        return Path(f"/proc/{pid}/comm").read_text(errors="replace").strip()
     return ""
 
 
-def handles_signal(pid: int, number: int) -> bool:
+def ignores_signal(pid: int, number: int) -> bool:
     with contextlib.suppress(OSError):
-        caught = Path(f"/proc/{pid}/status").read_bytes().partition(b"\nSigCgt:")[2].split()[0]
-        return bool(int(caught, 16) >> (number - 1) & 1)
+        ignored = Path(f"/proc/{pid}/status").read_bytes().partition(b"\nSigIgn:")[2].split()[0]
+        return bool(int(ignored, 16) >> (number - 1) & 1)
     return False
 
 

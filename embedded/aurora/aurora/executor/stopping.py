@@ -8,19 +8,18 @@ import math
 import os
 import signal
 import time
-from pathlib import Path
 
 from . import lifecycle, routes
 from .events import Stop
 from .plan import Plan
-from .processes import below, find_pipe, handles_signal, tell
+from .processes import below, name_program, tell
 from .reports import say
 from .runner import Runner
+from .termination import Termination
 
 # Seconds that processes have after SIGTERM when the task is stopped; a longer finalization_wait counts. In the ways of former
 # releases only finalization_wait counts.
 GRACE = 60
-DRAIN = 1  # seconds for a filter such as tee to pass on the last output of its writer
 DYING = 10  # seconds for processes to disappear after SIGKILL
 NAMED = 10  # killed processes in a status
 
@@ -76,58 +75,26 @@ def end_processes(runner: Runner, grace: float) -> str:
     task = runner.given.job.task
     final = Plan([process for process in task.processes if process.final], task.constraints, 0, task.max_concurrency)
     deadline = time.monotonic() + grace
-    ended = terminate_processes(runner, deadline)
-    if ended and final.processes:
-        runner.follow_plan(final, deadline)
-        ended = terminate_processes(runner, deadline)
-    if ended:
-        return ""
-    names = name_survivors(runner)
-    kill_processes(runner)
+    with contextlib.closing(Termination(runner, deadline)) as termination:
+        ended = termination.terminate_processes()
+        if ended and final.processes:
+            runner.follow_plan(final, deadline)
+            ended = termination.terminate_processes()
+        if ended:
+            return ""
+        names = name_survivors(runner)
+        kill_processes(runner)
     sentences = [f"Killed with SIGKILL after {round(grace, 1):g} s: {', '.join(names[:NAMED])}."] if names else []
     if skipped := [name for name in final.processes if name not in runner.groups]:
         sentences.append(f"Final processes that did not run: {', '.join(skipped[:NAMED])}.")
     return " ".join(sentences)
 
 
-def terminate_processes(runner: Runner, deadline: float) -> bool:
-    """Send SIGTERM to the processes and to orphans. Each process ends its own children. Return whether all ended in time."""
-    told: set[int] = set()
-    last_fed: dict[int, float] = {}
-    pause = 0.02
-    while runner.running or below([os.getpid()]):
-        if time.monotonic() >= deadline:
-            return False
-        children = below([os.getpid()], deep=False)
-        new = children - told
-        new -= find_busy_filters(new - {*runner.running.values()}, children, last_fed)
-        tell(new, signal.SIGTERM)
-        told |= new
-        pause = min(pause * 1.5, 0.5)
-        runner.take_event(pause)
-    return True
-
-
-def find_busy_filters(orphans: set[int], children: set[int], last_fed: dict[int, float]) -> set[int]:
-    """Return the orphans that must not get SIGTERM yet. In `server | tee`, the death of tee would break the server's shutdown."""
-    busy, now = set(), time.monotonic()
-    for pid in orphans:
-        if not (pipe := find_pipe(pid, 0)) or handles_signal(pid, signal.SIGTERM):
-            continue
-        has_writer = any(pipe in (find_pipe(other, 1), find_pipe(other, 2)) for other in children - {pid})
-        if has_writer or pid not in last_fed:
-            last_fed[pid] = now
-        if now - last_fed[pid] < DRAIN:
-            busy.add(pid)
-    return busy
-
-
 def name_survivors(runner: Runner) -> list[str]:
     """An orphan is named by its program. Its arguments stay out, because everybody can read a status."""
     orphans = set()
     for pid in below([os.getpid()], deep=False) - {*runner.running.values()}:
-        with contextlib.suppress(OSError):  # it has ended meanwhile
-            program = Path(f"/proc/{pid}/comm").read_text(errors="replace").strip()
+        if program := name_program(pid):
             orphans.add(f"program {program!r}")
     return [*(f"process {name}" for name in sorted(runner.running)), *sorted(orphans)]
 
@@ -136,5 +103,7 @@ def kill_processes(runner: Runner) -> None:
     say("killing processes that did not exit in time")
     deadline = time.monotonic() + DYING
     while (runner.running or below([os.getpid()])) and time.monotonic() < deadline:
-        tell(below([os.getpid()]), signal.SIGKILL)
+        living = below([os.getpid()])
+        tell(living, signal.SIGSTOP)  # so that none can act on the death of another
+        tell(living, signal.SIGKILL)
         runner.take_event(0.1)
