@@ -358,6 +358,14 @@ def test_command_line_is_refused_by_name(run, arguments, code, said):
     assert (got, said in err) == (code, True), out + err
 
 
+def test_query_keeps_the_control_characters_of_the_format_only(aurora, run, world):
+    ok(run("job", "create", "--wait-until=RUNNING", KEY, "jobs.aurora"))
+    for task in world.scheduler.tasks("RUNNING"):
+        task["assignedTask"]["slaveHost"] = "h\x1f1"
+    shown = ok(run("query", "--shards=0", "-l", "\x1b[1m%name%\x1f%slaveHost%", "example", program=aurora.admin))
+    assert shown == "\x1b[1mhello\x1fh\\x1f1\n"
+
+
 def test_query_of_the_admin(aurora, run):
     ok(run("job", "create", "--wait-until=RUNNING", KEY, "jobs.aurora"))
     ok(run("job", "kill", f"{KEY}/0"))

@@ -286,6 +286,18 @@ def test_a_job_that_ends_runs_once_for_each_version(many, world, monkeypatch):  
     assert many.plan() == {"www-data/prod/load": ("create", "previously ran with different settings")}
 
 
+def test_the_plan_says_why_a_forgotten_job_runs_again(many, world, run, aurora):  # noqa: F811
+    many.texts = {"a.aurora": service("load").replace("Service(", "Job(")}
+    world.fate = lambda _task: "TASK_FINISHED"
+    many.apply()
+    assert run("prune_tasks", "example", program=aurora.admin)[0] == 0
+    many.texts["b.aurora"] = service("web")
+    assert many.plan() == {
+        "www-data/prod/load": ("create", "will run, because the scheduler has no record that it has finished"),
+        "www-data/prod/web": ("create", ""),
+    }
+
+
 def test_a_role_without_a_limit_gets_its_first_quota(many, world):  # noqa: F811
     def write(instances, cpu=None):
         web = service("web", instances=instances).replace("Service(", "Service(tier='preferred', ")

@@ -126,6 +126,21 @@ def test_the_client_does_not_pass_an_unfinished_migration(shop, run):  # noqa: F
     assert "Its version cannot be checked" in run(*update)[2]
 
 
+def test_the_advice_leads_back_when_the_old_migration_fails(shop, run, world):  # noqa: F811
+    world.fate = lambda task: "TASK_FINISHED" if "migrate 2" in str(task) else "TASK_RUNNING"
+    shop.apply()
+    shop.texts = write_release(1)
+    shop.read()
+    ok(run("job", "create", "--wait-until=RUNNING", f"example/{MIGRATE}", "a.aurora"))
+    update = ("update", "start", "--wait", f"example/{WEB}/0", "a.aurora")
+    assert "revert" not in run(*update)[2]
+    end_migration(shop.scheduler, "TASK_FAILED")
+    last_command = run(*update)[2].split("`")[-2]
+    assert count_serving(shop.scheduler, 2) == 2
+    ok(run(*last_command.split()[1:]))
+    assert count_serving(shop.scheduler, 1) == 2
+
+
 @pytest.fixture
 def too_large(shop, monkeypatch):
     for module in ("commands.updates", "deploy.apply"):

@@ -17,6 +17,7 @@ from ..exit_codes import BAD_PARAMETER, Exit, tell
 from . import hosts, quota, recovery, safety, uptime
 from .command import ACTIVE
 from .program import Commands, run, selection
+from .terminal import make_safe
 
 Options = argparse.Namespace
 
@@ -39,7 +40,7 @@ def states_of(text: str | None) -> list[str]:
 
 
 def filled(shown: dict[str, Any], match: re.Match[str]) -> str:
-    return str(shown.get(match[1], match[0]))
+    return make_safe(str(shown.get(match[1], match[0])))
 
 
 def query(api: Api, given: Options) -> None:

@@ -3,7 +3,7 @@
 
 from typing import Any
 
-from ...common.states import KEY
+from ...common.states import KEY, TERMINAL
 from ..exit_codes import FAILED, Exit, tell
 from ..job_files import same
 from .command import Command, Task, created, group_by_instance, instance_of, is_service, moment
@@ -41,10 +41,13 @@ def check_awaited(command: Command, job: dict[str, Any]) -> None:
             continue
         for task in tasks:
             if task["status"] != "FINISHED":
+                advice = "Run it with `aurora job create --wait-until FINISHED`, or take it out of `after`"
+                if job["service"] and task["status"] in TERMINAL:  # an old migration may refuse the newer data
+                    advice += f". To undo the last update without it, run `aurora job revert {command.name}`"
                 raise Exit(
                     FAILED,
                     f"Nothing has been changed: {name} must finish first, but its instance {instance_of(task)} is "
-                    f"{task['status']}. Run it with `aurora job create --wait-until FINISHED`, or take it out of `after`",
+                    f"{task['status']}. {advice}",
                 )
         # The scheduler forgets ended tasks, so their absence proves nothing.
         present = has_present_settings(command, name, tasks[0]) if tasks else False

@@ -24,6 +24,7 @@ COMPLETION = {"help": "Print the script for Bash completion.", "more": 'For ~/.b
 WIDTH = 100
 ENDLESS = ("logs",)  # commands that only print, and end when nobody reads any more
 VERBATIM = ("run", "diff")  # commands that pass on the output of a program that the user chose
+FORMATTED = ("query",)  # commands that print in the user's format, and make only the values safe
 
 
 def discard(stream: TextIO) -> None:
@@ -54,11 +55,11 @@ class Output:
             discard(self.stream)
 
 
-def outlive_readers(stack: contextlib.ExitStack, verbatim: bool) -> None:
+def outlive_readers(stack: contextlib.ExitStack, verb: str) -> None:
     if sys.stdout:  # None if the shell has closed it
-        stack.enter_context(contextlib.redirect_stdout(Output(sys.stdout, verbatim)))
+        stack.enter_context(contextlib.redirect_stdout(Output(sys.stdout, verb in VERBATIM + FORMATTED)))
     if sys.stderr:
-        stack.enter_context(contextlib.redirect_stderr(Output(sys.stderr, verbatim)))
+        stack.enter_context(contextlib.redirect_stderr(Output(sys.stderr, verb in VERBATIM)))
 
 
 def selection(text: str) -> str:
@@ -139,7 +140,7 @@ def run(prog: str, commands: Commands, read: Callable[[list[str]], list[str]] = 
         try:
             options = parser.parse_args(read([*words[1:], "--help"] if words[:1] == ["help"] else words))
             if not (only_prints := options.verb in ENDLESS):
-                outlive_readers(output, options.verb in VERBATIM)
+                outlive_readers(output, options.verb)
             options.run(options)
         finally:
             print(end="", flush=True)

@@ -13,6 +13,7 @@ from .scope import within
 
 SAME, CREATE, UPDATE, REMOVE, LEFT, REFUSED = "same", "create", "update", "remove", "left", "refused"
 OF_CRONS = ("cronSchedule", "instanceCount")
+NO_RECORD = "will run, because the scheduler has no record that it has finished"
 Config = dict[str, Any]
 
 
@@ -121,7 +122,9 @@ def job(key: str, wanted: Wanted, seen: Seen) -> Row:
             fewer = f" with {len(ended)} of the {count} instances" if len(ended) < count else ""
             why = "already ran and failed" if failed else "already finished"
             return Row(key, kind, SAME, why + fewer, failed=failed)
-        return Row(key, kind, CREATE, "previously ran with different settings" if ended else "")
+        if ended:
+            return Row(key, kind, CREATE, "previously ran with different settings")
+        return Row(key, kind, CREATE, NO_RECORD if kind == "job" else "")
     more, less = {*range(count)} - {*running}, {i for i in running if i >= count}
     if kind == "job":
         if outdated := {i: config for i, config in running.items() if frozen(config) != new}:
