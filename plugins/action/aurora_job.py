@@ -43,12 +43,13 @@ class ActionModule(Action, Normal):
     def pack_directories(self, directories: list[str], task_vars: dict[str, Any]) -> dict[str, str]:
         """Return the archive of each directory, by the last part of its path."""
         archives = {}
+        hidden = [str(name) for name in split_list(self._task.args.get("hidden"))]
         for directory in map(str, directories):
             path, name = self._find_needle("files", directory), os.path.basename(os.path.normpath(directory))
             if name in archives or name == "..":
                 raise PackingError(f"{directory} must end in a name that no other directory has")
-            packed = pack_within(build_reach([path], [], task_vars), path)
-            if packed.left_out:
-                Display().warning(f"Unpack({name!r}) leaves out {', '.join(packed.left_out)}")
+            packed = pack_within(build_reach([path], [], task_vars), path, hidden)
+            for warning in packed.list_warnings(name):
+                Display().warning(warning)
             archives[name] = packed.archive
         return archives

@@ -39,6 +39,13 @@ def run_git(top: str, *arguments: str) -> str | None:
     return os.fsdecode(done.stdout)
 
 
+def run_without_repository(top: str, directory: str, *arguments: str) -> str | None:
+    """Run git in a directory, as if top were a new repository."""
+    with tempfile.TemporaryDirectory() as empty:
+        run_git(empty, "init")
+        return run_git(empty, "-C", directory, f"--work-tree={top}", *arguments)
+
+
 def list_tracked(top: str) -> set[str]:
     """Return the absolute paths of the files that a repository and its submodules track."""
     names = run_git(top, "ls-files", "-z", "--recurse-submodules") or ""
@@ -54,12 +61,19 @@ def list_ignored(directory: str) -> set[str] | None:
     if top := find_repository(directory):
         names = run_git(top, *question)
     else:
-        with tempfile.TemporaryDirectory() as empty:
-            run_git(empty, "init")
-            names = run_git(empty, "-C", directory, f"--work-tree={directory}", *question)
+        names = run_without_repository(directory, directory, *question)
     if names is None:
         return None
     return {os.path.normpath(os.path.join(top or directory, name)) for name in names.split("\0") if name}
+
+
+def list_ignored_from(top: str, directory: str) -> set[str] | None:
+    """Return the files of a directory that the .gitignore files from top downwards name, or None if git cannot tell."""
+    question = ("ls-files", "-z", "--others", "--ignored", "--exclude-per-directory=.gitignore")
+    names = run_without_repository(top, directory, *question)
+    if names is None:
+        return None
+    return {os.path.join(directory, name) for name in names.split("\0") if name}
 
 
 def keep_out_of_git(path: str) -> str:

@@ -12,17 +12,21 @@ import gzip
 import io
 import os
 import tarfile
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from ._git import find_repository, list_ignored, run_git
+from ._git import find_repository, list_ignored, list_ignored_from, run_git
 from ._secret_files import has_secret_name, holds_key, is_cluster_secret
 
 KB = 2**10
 MOST_PACKED = 90 * KB  # as Base64, this fits into one command line, which Linux limits to 128 KB
 MOST_BYTES, MOST_FILES = 10 * KB * KB, 2000  # before compression
 OTHER_FORM = 'Put an archive on a web server, and write Unpack("https://…", sha256="…")'
+HIDDEN = "hidden"
+CONTENT_FILE = ".content.aurora"  # the module aurora_job may write its job file among the files to pack
+NEVER_MISSED = (".gitignore", ".gitattributes", ".gitmodules", CONTENT_FILE)  # left out without a warning
+SEPARATOR = "\0"  # between a directory and its wanted hidden files, when a machine asks the controller for an archive
 
 
 class PackingError(Exception):
@@ -33,6 +37,17 @@ class PackingError(Exception):
 class Packed:
     archive: str  # a .tar.gz in Base64
     left_out: list[str]  # what the user may not expect to be missing, each with its reason
+    doubt: str = ""  # about files that the user may not expect to be packed
+
+    def list_warnings(self, source: str) -> list[str]:
+        warnings = []
+        if self.left_out:
+            has_hidden = any(entry.endswith(f"({HIDDEN})") for entry in self.left_out)
+            remedy = '. To pack a hidden file, add hidden=["NAME"]' if has_hidden else ""
+            warnings.append(f"Unpack({source!r}) leaves out {', '.join(self.left_out)}{remedy}")
+        if self.doubt:
+            warnings.append(self.doubt)
+        return warnings
 
 
 @dataclass
@@ -41,6 +56,7 @@ class Selection:
 
     top: str
     is_secret: Callable[[str], bool]
+    hidden: Sequence[str] = ()  # the hidden files and directories that the job asks for
     files: dict[str, bytes] = field(default_factory=dict)
     directories: set[str] = field(default_factory=set)
     links: dict[str, str] = field(default_factory=dict)
@@ -50,6 +66,11 @@ class Selection:
 
     def leave_out(self, path: str, reason: str) -> None:
         self.left_out.append(f"{os.path.relpath(path, self.top)!r} ({reason})")
+
+    def is_unasked(self, path: str) -> bool:
+        """Return whether a path is hidden, and the job does not name it."""
+        relative = os.path.relpath(path, self.top)
+        return os.path.basename(path).startswith(".") and not any(is_named(relative, name) for name in self.hidden)
 
     def ask_git(self, directory: str) -> None:
         """Learn what git ignores, if new rules begin in this directory."""
@@ -80,10 +101,15 @@ class Selection:
         below = []
         for name in sorted(os.listdir(directory)):
             path = os.path.join(directory, name)
-            if name.startswith(".") or name == "__pycache__" or path in self.ignored:
+            if name.lower() == ".git" or name == "__pycache__" or (name in NEVER_MISSED and self.is_unasked(path)):
                 continue
-            if has_secret_name(path) or is_cluster_secret(path) or self.is_secret(path):
+            if path in self.ignored:
+                if name.startswith("."):
+                    self.leave_out(path, "git ignores it")
+            elif has_secret_name(path) or is_cluster_secret(path) or self.is_secret(path):
                 self.leave_out(path, "a secret")
+            elif self.is_unasked(path):
+                self.leave_out(path, HIDDEN)
             elif os.path.islink(path):
                 self.links[path] = os.path.realpath(path)
             elif os.path.isdir(path):
@@ -111,14 +137,43 @@ def list_way(path: str) -> list[str]:
     return [path, *map(str, Path(path).parents)]
 
 
-def select_files(directory: str, is_secret: Callable[[str], bool] = is_cluster_secret) -> Selection:
+def is_named(relative: str, name: str) -> bool:
+    """A plain name counts in each directory, and a path only from the top."""
+    if "/" in name.rstrip("/"):
+        return relative == os.path.normpath(name)
+    return os.path.basename(relative) == name.rstrip("/")
+
+
+def find_doubt(selection: Selection) -> str:
+    """Return a warning of packed files that a .gitignore above them names. Only a repository proves that it is meant for them."""
+    top = selection.top
+    rules = [path for place in Path(top).parents if os.path.isfile(path := os.path.join(place, ".gitignore"))]
+    if not rules or find_repository(top):
+        return ""
+    ignored, named = list_ignored_from(os.path.dirname(rules[-1]), top), " or ".join(rules)
+    if ignored is None:
+        return (
+            f"Unpack cannot tell whether {named} names packed files of {top}, and everybody can read a job. Install git"
+        )
+    packed = [repr(os.path.relpath(path, top)) for path in sorted(ignored.intersection(selection.files))]
+    if not packed:
+        return ""
+    return (
+        f"Unpack packs files of {top} that {named} names, and everybody can read a job: {', '.join(packed)}. "
+        f"To leave them out without a repository, name them in {top}/.gitignore"
+    )
+
+
+def select_files(
+    directory: str, is_secret: Callable[[str], bool] = is_cluster_secret, hidden: Sequence[str] = ()
+) -> Selection:
     """Read a directory. is_secret knows further places of secrets. Raises PackingError."""
     top = os.path.realpath(directory)
     if not os.path.isdir(top):
         raise PackingError(f"{top} is not a directory")
     if is_secret(top) or any(map(is_cluster_secret, list_way(top))) or ".git" in Path(top).parts:
         raise PackingError(f"{top} may hold secrets, and everybody can read a job")
-    selection, left = Selection(top, is_secret), [top]
+    selection, left = Selection(top, is_secret, hidden), [top]
     try:
         while left:
             left += selection.add_entries(left.pop())
@@ -152,7 +207,14 @@ def pack_files(selection: Selection) -> Packed:
         raise PackingError(
             f"the compressed files have {size} KB, and the limit is {MOST_PACKED // KB} KB. {OTHER_FORM}"
         )
-    return Packed(base64.b64encode(archive).decode(), selection.left_out)
+    return Packed(base64.b64encode(archive).decode(), selection.left_out, find_doubt(selection))
+
+
+def list_missing(archive: str, names: Sequence[str]) -> list[str]:
+    """Return the names of hidden files that are not in an archive."""
+    with tarfile.open(fileobj=io.BytesIO(base64.b64decode(archive))) as tar:
+        paths = tar.getnames()
+    return [name for name in names if not any(is_named(path, name) for path in paths)]
 
 
 def extract_archives(run: Callable[..., object], archives: dict[str, str], top: str) -> None:

@@ -47,6 +47,12 @@ options:
     type: list
     elements: path
     version_added: 1.2.0
+  hidden:
+    description:
+      - The hidden files of O(directories) that go to the machine. Give the same names as in C(hidden) of C(Unpack).
+    type: list
+    elements: str
+    version_added: 1.3.0
   archives:
     description: Internal. The action plugin passes the packed O(directories) in it.
     type: dict
@@ -200,7 +206,7 @@ import time
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
-from ansible_collections.aurora.cluster.plugins.module_utils._packing import extract_archives
+from ansible_collections.aurora.cluster.plugins.module_utils._packing import CONTENT_FILE, extract_archives
 
 NETWORK = 7  # the client's code for a scheduler that cannot be found
 BAD_ENDS = (4, 20)  # its codes for an update that has ended without success
@@ -262,7 +268,7 @@ class Job:
             self.changed |= arguments[:2] in CHANGING and code in (0, LATE)
         self.complaint = err.strip()
         for warning in re.findall(
-            r"(?m)^WARNING: (.*(?:watch.secs=|leaves out|has not run|max_total_failures).*)", err
+            r"(?m)^WARNING: (.*(?:watch.secs=|leaves out|Unpack|has not run|max_total_failures).*)", err
         ):
             self.module.warn(f"{self.key}: {warning}")
         command = " ".join(["aurora", *arguments])
@@ -274,6 +280,8 @@ class Job:
         if code not in accept:
             if self.module.params["content"] and re.search("UnpackError: .* is not a directory", err):
                 err += "Name the controller's directory in the option directories"
+            if self.module.params["content"] and "UnpackError: hidden names" in err:
+                err += "Name the controller's hidden files in the option hidden too"
             self.fail(
                 f"{command} failed with exit code {code}: {(err or out).strip()}", rc=code, stdout=out, stderr=err
             )
@@ -348,7 +356,7 @@ def written(module: AnsibleModule) -> str | None:
         return module.params["file"]
     top = tempfile.mkdtemp(dir=module.tmpdir)
     extract_archives(module.run_command, module.params["archives"], top)
-    path = os.path.join(top, ".content.aurora" if "." in module.params["archives"] else "content.aurora")
+    path = os.path.join(top, CONTENT_FILE if "." in module.params["archives"] else "content.aurora")
     with open(path, "w", encoding="utf-8") as file:
         file.write(module.params["content"])
     return path
@@ -377,6 +385,7 @@ def main() -> None:
             "file": {"type": "path"},
             "content": {"type": "str"},
             "directories": {"type": "list", "elements": "path"},
+            "hidden": {"type": "list", "elements": "str"},
             "archives": {"type": "dict", "default": {}, "no_log": True},
             "bind": {"type": "dict", "default": {}},
             "wait": {"type": "bool", "default": True},
@@ -386,7 +395,7 @@ def main() -> None:
             "timeout": {"type": "int", "default": 300},
             "client": {"type": "str", "default": "aurora"},
         },
-        mutually_exclusive=[("file", "content"), ("file", "directories")],
+        mutually_exclusive=[("file", "content"), ("file", "directories"), ("file", "hidden")],
         required_if=[("state", "updated", ("file", "content"), True), ("state", "present", ("file", "content"), True)],
         supports_check_mode=True,
     )

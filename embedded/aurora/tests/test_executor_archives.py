@@ -20,6 +20,7 @@ from agent import AgentServer, assign, launch
 from aurora.common import mesos
 from aurora.executor.archives import download, extract, program
 from aurora.executor.archives.launch import ArchiveError
+from conftest import until
 from test_executor import thrift
 from test_executor_images import image, shelf  # noqa: F401 - fixtures are among them
 from test_job_files import described
@@ -133,8 +134,55 @@ def test_agent_downloads_once_for_each_role(serve, read_job, run_job, declared, 
     assert "HTTP 404" in run_job(read_job(f'Unpack("{files.url}?version=2", sha256="{SUM}", into="src")')).message
 
 
+def compose_checks(command, grace=0):
+    times = {"initial_interval_secs": grace, "interval_secs": 0.25, "timeout_secs": 50}
+    return {"health_checker": {"shell": {"shell_command": command}}, **times}
+
+
+def test_download_does_not_use_up_the_grace(serve, read_job, run_job, open_path, monkeypatch):
+    def count_checks():
+        return sum(len(file.read_text()) for file in open_path.glob("slaves/0/sandbox/checks"))
+
+    def answer_late(handler, answer=Files.do_GET):
+        during.append(until("the grace would be over", lambda: count_checks() > 4 and count_checks()))
+        answer(handler)
+
+    during = []
+    monkeypatch.setattr(Files, "do_GET", answer_late)
+    job = read_job(f'Unpack("{serve(APP).url}", sha256="{SUM}")')
+    job["task"]["processes"][1]["cmdline"] = "exec sleep 1000"
+    done = run_job({**job, "health_check_config": compose_checks('echo >>"$HOME/checks"; false', grace=0.75)})
+    assert (done.sandbox / "app/run").exists(), done.message
+    assert done.message.startswith("Failed health check!")
+    assert count_checks() - during[0] >= 4, "three forgiven checks, and the last one"
+
+
+def test_download_arrives_as_one_executable_file(serve, read_job, run_job):
+    pex = b"#!/usr/bin/python3\n" + pack_zip(("__main__.py", b"print('it runs')"))
+    source = f'"{serve(pex).url}?no-length", sha256="{hashlib.sha256(pex).hexdigest()}"'
+    assert 'add file="NAME" to Unpack' in run_job(read_job(f"Unpack({source})")).message
+    done = run_job(read_job(f'Unpack({source}, into="src/app", file="{{{{program}}}}").bind(program="run")'))
+    file = done.sandbox / "src/app/run"
+    assert (done.message, file.read_bytes(), file.owner()) == ("Task finished.", pex, "www-data")
+    assert (done.sandbox / ".logs/run/0/stdout").read_text() == "it runs\n"
+
+
+def test_one_file_must_fit_into_the_disk(tmp_path):
+    with pytest.raises(ArchiveError, match="disk of 9 bytes"):
+        extract.copy_file(io.BytesIO(APP), tmp_path, ".", "app", 9)
+
+
+def test_jar_keeps_its_stored_command_and_gets_a_warning(read_job, capsys):
+    url = "https://files.invalid/a.jar"
+    job = read_job(f'Unpack("{url}", sha256="{SUM}")')
+    assert job["task"]["processes"][0]["cmdline"] == f"aurora-executor-unpack {url} {SUM} '' ."
+    assert "add file=" in capsys.readouterr().err
+    read_job(f'Unpack("{url}", sha256="{SUM}", file="a.jar")')
+    assert "add file=" not in capsys.readouterr().err
+
+
 def test_failed_health_check_names_the_unfinished_download(read_job, run_job):
-    checks = {"health_checker": {"shell": {"shell_command": "false"}}, "initial_interval_secs": 0}
+    checks = compose_checks('mkdir "$HOME/passes-once"')
     with socket.create_server(("127.0.0.1", 0)) as silent:
         job = read_job(f'Unpack("http://127.0.0.1:{silent.getsockname()[1]}/a", sha256="{SUM}")')
         assert "Process unpack was still downloading" in run_job({**job, "health_check_config": checks}).message
@@ -160,6 +208,9 @@ def test_wrong_checksum_fails_the_task_by_name(serve, read_job, run_job, open_pa
         (f'"https://ann:hush@files.invalid/a", sha256="{SUM}"', "move its login to a secret"),
         (f'"https://files.invalid/a", sha256="{SUM}", login="ann:hush"', "the name of a secret"),
         (f'"https://files.invalid/a", sha256="{SUM}", login="../other/key"', "the name of a secret"),
+        pytest.param(f'"https://files.invalid/a", sha256="{SUM}", file="bin/a"', "without a directory", id="path"),
+        ('"https://files.invalid/a", file=True', "the name that the download gets"),
+        ('"https://files.invalid/a", hidden=[".a"]', "only for a directory"),
     ],
 )
 def test_client_refuses_what_cannot_work(config, read_job, arguments, said):

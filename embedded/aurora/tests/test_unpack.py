@@ -5,6 +5,7 @@ import gzip
 import json
 import os
 import random
+import re
 import subprocess
 
 import pytest
@@ -61,6 +62,44 @@ def test_only_public_files_reach_the_sandbox(run, world, tmp_path, repository): 
     assert os.access(tmp_path / "sandbox/app.py", os.X_OK)
 
 
+@pytest.mark.parametrize(
+    ("hidden", "packed", "named"),
+    [
+        ([], [], [".htaccess", ".well-known", "admin/.htaccess"]),
+        (".htaccess", [".htaccess", "admin/.htaccess"], [".well-known"]),
+        (["./.htaccess"], [".htaccess"], [".well-known", "admin/.htaccess"]),
+        (["admin/.htaccess", ".well-known/"], ["admin/.htaccess", ".well-known/a"], [".htaccess", ".well-known/.b"]),
+    ],
+)
+def test_a_hidden_file_is_asked_for_or_named(run, world, tmp_path, hidden, packed, named):  # noqa: F811
+    files = ("index", ".htaccess", "admin/.htaccess", ".well-known/a", ".well-known/.b", ".well-known/tls.key")
+    write_files(
+        tmp_path / "app",
+        {**dict.fromkeys(files, "a"), ".gitignore": "/old/.h*", "old/.htaccess": "a", "old/.gitignore": ""},
+    )
+    write_files(tmp_path, {"web.aurora": JOB % f"Unpack('app', hidden={hidden!r})"})
+    code, _out, err = run("update", "start", "--wait", KEY, "web.aurora")
+    assert (code, sorted(re.findall(r"'(\S+)' \(hidden\)", err)), "hidden=[" in err) == (0, named, True), err
+    assert "'old/.htaccess' (git ignores it)" in err
+    assert unpack_running(world.scheduler, tmp_path / "sandbox").keys() == {"index", *packed}
+
+
+@pytest.mark.parametrize("rules", ["local.py", "/app/conf/", "\ufeff*.py\r\n!main.py\r\n"])
+def test_a_gitignore_outside_a_repository_warns(run, world, tmp_path, monkeypatch, rules):  # noqa: F811
+    files = {"main.py": "a", "conf/local.py": "b"}
+    write_files(tmp_path / "app", files)
+    write_files(tmp_path, {"web.aurora": JOB % "Unpack('app')", ".gitignore": rules})
+    assert "can read a job: 'conf/local.py'. " in run("update", "start", "--wait", KEY, "web.aurora")[2]
+    assert unpack_running(world.scheduler, tmp_path / "sandbox") == files
+    with monkeypatch.context() as without_git:
+        without_git.setenv("PATH", str(tmp_path))
+        code, _out, err = run("job", "inspect", KEY, "web.aurora")
+    assert (code, "WARNING: Unpack cannot tell" in err) == (0, True), err
+    (tmp_path / "app/.gitignore").write_text("conf/local.py")
+    assert "Unpack" not in run("update", "start", "--wait", KEY, "web.aurora")[2]
+    assert unpack_running(world.scheduler, tmp_path / "next") == {"main.py": "a"}
+
+
 def test_the_largest_directory_fits_into_a_command_line(run, world, tmp_path):  # noqa: F811
     text = random.Random(1).randbytes(78 * 1024).hex()
     write_files(tmp_path, {"app/large": text, "web.aurora": JOB % """Unpack("app", into="-it's/here")"""})
@@ -93,6 +132,11 @@ def test_only_a_changed_file_means_an_update(run, tmp_path, monkeypatch):  # noq
         ("'.git'", "may hold secrets"),
         ("'app', into='../a'", "inside the sandbox"),
         ("'app', sha256='0'", "only for an archive"),
+        ("'app', file='a'", "a file at a URL"),
+        ("'app', hidden=True", "begin with a dot"),
+        ("'app', hidden=['.hidden', '.hiden']", "hidden names '.hiden', but"),
+        ("'app', hidden=['.env']", "hidden names '.env', but"),
+        ("'.', hidden=['.git']", "hidden names '.git', but"),
     ],
 )
 def test_a_refusal_names_the_line(run, tmp_path, arguments, reason):  # noqa: F811

@@ -14,9 +14,10 @@ import os
 import re
 import stat
 import tarfile
-from dataclasses import asdict
+from collections.abc import Sequence
 
 from ansible_collections.aurora.cluster.plugins.module_utils._packing import (
+    SEPARATOR,
     Packed,
     PackingError,
     pack_files,
@@ -52,7 +53,8 @@ class Bundle:
         self.refused: set[str] = set()  # the real paths that job files last asked for in vain
         self.incomplete: set[str] = set()  # the directories that they last saw without untracked files
         self.entries: dict[str, str] = {"/": DIRECTORY}  # by real path
-        self.packed: dict[str, dict] = {}  # the directories of Unpack, by the path that a job file gave
+        self.packed: dict[str, dict] = {}  # the directories of Unpack, by the request of a job file
+        self.packing_doubts: set[str] = set()
         self.size = 0
         self.version = 0  # rises with each addition
         self.searched: set[str] = set()
@@ -123,14 +125,20 @@ class Bundle:
                 self.add_listing(real)
         return self.version != before
 
-    def pack_directories(self, paths: list[str]) -> bool:
+    def pack_directories(self, requests: list[str]) -> bool:
         """Pack the directories that job files have named in Unpack. Return whether any of them is new."""
-        new = [path for path in paths if path not in self.packed]
-        for path in new:
+        new = [request for request in requests if request not in self.packed]
+        for request in new:
+            path, *hidden = request.split(SEPARATOR)
             try:
-                self.packed[path] = asdict(pack_within(self.reach, path))
+                packed = pack_within(self.reach, path, hidden)
             except PackingError as error:
-                self.packed[path] = {"error": str(error)}
+                self.packed[request] = {"error": str(error)}
+                continue
+            # The client of 1.2 takes no further key.
+            self.packed[request] = {"archive": packed.archive, "left_out": packed.left_out}
+            if packed.doubt:
+                self.packing_doubts.add(f"WARNING: {packed.doubt}")
         return bool(new)
 
     def add_listing(self, directory: str) -> None:
@@ -233,7 +241,7 @@ class Bundle:
 
     def list_notes(self) -> list[str]:
         """Return what the operator should know about the files, beside the plan."""
-        notes = [*self.doubtful]
+        notes = [*self.doubtful, *sorted(self.packing_doubts)]
         if copied := sorted(self.reach.job_files):
             notes.append(f"these job files are outside jobs_from, and were copied too: {', '.join(copied)}")
         for directory in sorted(self.incomplete):
@@ -259,13 +267,13 @@ class Bundle:
                 add_member(tar, path, kind)
 
 
-def pack_within(reach: Reach, directory: str) -> Packed:
+def pack_within(reach: Reach, directory: str, hidden: Sequence[str]) -> Packed:
     """Pack a directory, if job files may read all of its files that would travel. Raises PackingError."""
     if not is_possible(directory):
         raise PackingError(f"{directory!r} is not a directory")
     if not reach.allows(real := os.path.realpath(directory)):
         raise PackingError(reach.explain_refusal(real))
-    selection = select_files(real, reach.is_secret)
+    selection = select_files(real, reach.is_secret, hidden)
     for path in selection.files:
         if not reach.allows(path):
             raise PackingError(reach.explain_refusal(path))

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 import shlex
-from dataclasses import astuple, dataclass
+from dataclasses import dataclass
 from urllib.parse import urlsplit
 
 COMMAND = "aurora-executor-unpack"
@@ -20,13 +20,17 @@ class Archive:
     sha256: str
     login: str  # the name of a secret of the role, or ""
     into: str
+    file: str = ""  # the name of a download that stays one file
 
     @property
     def checksum(self) -> str:
         return self.sha256.strip().lower().removeprefix("sha256:")
 
     def write_command(self) -> str:
-        return shlex.join([COMMAND, *astuple(self)])
+        words = [COMMAND, self.url, self.sha256, self.login, self.into]
+        if self.file:  # only then: a further word would update stored jobs, and the executor of 1.2 refuses it
+            words.append(self.file)
+        return shlex.join(words)
 
     def check(self) -> None:
         """Raise ValueError with a remedy."""
@@ -41,6 +45,8 @@ class Archive:
             raise ValueError("sha256 must be the 64 digits that `sha256sum ARCHIVE` prints")
         if self.login and not re.fullmatch(r"\w[\w.-]*", self.login):
             raise ValueError("login must be the name of a secret of the role, and not the password itself")
+        if "/" in self.file or self.file in (".", ".."):
+            raise ValueError('file must be a name without a directory. Write into="DIRECTORY", file="NAME"')
 
 
 def read_command(cmdline: str) -> Archive | None:

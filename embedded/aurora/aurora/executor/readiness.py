@@ -58,7 +58,12 @@ class Readiness:
         judge, told = health.Judge(config), False
         while not self.over.is_set():
             snoozes = os.path.lexists(self.runner.sandbox.path / ".healthchecksnooze")
-            if verdict := judge.hear(None if snoozes else check()):
+            was_unpacking = self.runner.is_unpacking()
+            reason = None if snoozes else check()
+            # The checks go on during a download, because a program may serve without it.
+            if reason and was_unpacking and not judge.runs:
+                judge.excuse_failure()
+            elif verdict := judge.hear(reason):
                 self.runner.fail_task(verdict)
                 return
             if self.routes and self.announcement:

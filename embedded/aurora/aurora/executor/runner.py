@@ -33,7 +33,7 @@ def names_archive(cmdline: str) -> bool:
 
 
 class Runner:
-    """One thread uses the runner. Other threads only add to `events`, and read `over`."""
+    """One thread uses the runner. Other threads only add to `events`, read `over`, and call `is_unpacking`."""
 
     def __init__(
         self, given: Assignment, sandbox: Sandbox, settings: Settings, report: Callable[[str, str], None]
@@ -54,6 +54,9 @@ class Runner:
 
     def fail_task(self, message: str) -> None:
         self.events.put(Stop(FAILED, message))
+
+    def is_unpacking(self) -> bool:
+        return any(name in self.running for name in self.unpacking)
 
     def report_when_unpacked(self, message: str) -> None:
         """Report RUNNING once the task has its archives. An update's watch may be shorter than a download that fails."""

@@ -61,7 +61,10 @@ class StrictHeader(tarfile.TarInfo):
 
 def list_tar(file: IO[bytes]) -> Iterator[Entry]:
     if not tarfile.is_tarfile(file):
-        raise ArchiveError("it is no zip or tar archive. A tar archive may be compressed with gzip, bzip2 or xz")
+        raise ArchiveError(
+            "it is no zip or tar archive. A tar archive may be compressed with gzip, bzip2 or xz. "
+            'To get the download as one file, add file="NAME" to Unpack'
+        )
     with tarfile.open(fileobj=file, tarinfo=StrictHeader) as archive:
         while member := archive.next():
             archive.members.clear()  # type: ignore[attr-defined]  # this list would count as the task's memory
@@ -120,6 +123,15 @@ def write_entry(entry: Entry, target: Path, sandbox: Path) -> None:
         os.utime(path, (entry.changed, entry.changed))
     else:
         raise ArchiveError(f"{entry.name[:200]!r} is no file, directory or link")
+
+
+def copy_file(file: IO[bytes], sandbox: Path, into: str, name: str, disk: float) -> None:
+    """The copy is executable, because HTTP carries no mode."""
+    size = file.seek(0, os.SEEK_END)
+    if size > disk:  # a task with a larger disk may have downloaded it
+        raise ArchiveError(f"the file is larger than the task's disk of {disk} bytes")
+    file.seek(0)
+    write_entry(Entry(name, FILE, 0o755, time.time(), size, "", file), sandbox / into, sandbox.resolve())
 
 
 def extract_archive(file: IO[bytes], sandbox: Path, into: str, disk: float) -> None:

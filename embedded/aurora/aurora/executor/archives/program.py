@@ -16,7 +16,7 @@ from pathlib import Path
 
 from ...common.archive_command import Archive, read_command
 from .download import download_file, read_login, show_url
-from .extract import extract_archive
+from .extract import copy_file, extract_archive
 from .launch import LONGEST_REASON, ArchiveError, Order
 
 
@@ -82,7 +82,11 @@ def unpack_archive(archive: Archive, order: Order) -> None:
         finally:
             fcntl.flock(file, fcntl.LOCK_UN)
             trim_cache(order.cache_limit)
-        extract_archive(file, Path(order.sandbox), archive.into, order.disk or math.inf)
+        sandbox, disk = Path(order.sandbox), order.disk or math.inf
+        if archive.file:
+            copy_file(file, sandbox, archive.into, archive.file, disk)
+        else:
+            extract_archive(file, sandbox, archive.into, disk)
 
 
 def main() -> None:
@@ -96,4 +100,4 @@ def main() -> None:
         reason = f"Cannot unpack {show_url(archive.url)}: {error}."
         os.write(reasons, reason.encode(errors="replace")[:LONGEST_REASON])
         sys.exit(reason)
-    print(f"Unpacked {show_url(archive.url)}")
+    print(f"{'Saved' if archive.file else 'Unpacked'} {show_url(archive.url)}")
