@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Run lists of make targets at the same time, each list in its order, and end with the time each target took.
 # `stages.sh 'a b' c` runs a and then b, beside c. The output of c appears when all three are done. No target begins after one has failed.
+# The processor time leaves out processes that nobody waits for, such as the machines of a scenario.
 # The program in AFTER_STAGES prints the last lines, also after a failure.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -19,14 +20,15 @@ trap finish EXIT
 touch "$said/summary"
 
 run() {
-  local started result target targets
+  local result target targets elapsed user system TIMEFORMAT='%0R %0U %0S'
   read -ra targets <<<"$1"
   for target in "${targets[@]}"; do
     ! grep -q FAILED "$said/summary" || return 0
     printf '\n== %s\n' "$target"
-    started=$SECONDS result=passed
-    make --no-print-directory "$target" || result=FAILED
-    printf '%-14s %s %4d s\n' "$target" "$result" $((SECONDS - started)) >>"$said/summary"
+    result=passed
+    { time make --no-print-directory "$target" 2>&3 3>&-; } 3>&2 2>"$said/$target.time" || result=FAILED
+    read -r elapsed user system < <(tail -n 1 "$said/$target.time")
+    printf '%-14s %s %4d s, processor %4d s\n' "$target" "$result" "$elapsed" $((user + system)) >>"$said/summary"
   done
 }
 

@@ -13,10 +13,11 @@ run_tests() {
   pytest --quiet --numprocesses logical --maxprocesses 8 --dist loadfile --junitxml "$reports/${1//\//-}.xml" -m "$2" "$1" || status=1
 }
 
-run_tests tests/unit 'not system'
-run_tests embedded/aurora/tests 'not system and not slow'
-
-echo
+TIMEFORMAT=$'\nThe tests took %0R s. Processor time: %0U s user, %0S s system.'
+time {
+  run_tests tests/unit 'not system and not plays'
+  run_tests embedded/aurora/tests 'not system and not slow'
+}
 python tools/count_tests.py "$reports"/*.xml || status=1
-echo "As root, \`make test-all\` adds the linters, the tests with daemons and Debian's programs, and clusters on machines."
+echo "\`make plays\` runs the slower tests. As root, \`make test-all\` also adds the linters, the tests with daemons and Debian's programs, and clusters on machines."
 exit "$status"

@@ -2,6 +2,8 @@
 """The marker `system`: a test needs root, or a program that `make test-tools` installs. Every run of pytest loads this plugin.
 
 A computer without them skips such tests. It does not with `-m system`, so that `make test-all` cannot pass by skipping.
+
+The marker `plays` is set here too: a test of tests/unit takes too long for `make test`, so `make plays` runs it.
 """
 
 from __future__ import annotations
@@ -20,6 +22,8 @@ ROOT = Path(__file__).resolve().parents[2]
 DIRECTORIES = ("tests/system", "tests/layouts", "embedded/mesos/tests")
 # Fixtures of embedded/aurora/tests that unpack Debian packages, or run tasks as other users.
 FIXTURES = {"installed", "execute", "run_task", "shelf", "declared"}
+# Each of these tests runs a whole module against the double of a cloud. With the marker `slow`, the stage `newest` would leave them out.
+CLOUDS = ("tests/unit/plugins/modules/cloudstack_instances", "tests/unit/plugins/modules/exoscale_instances")
 
 resolve = functools.cache(Path.resolve)
 
@@ -39,6 +43,13 @@ def is_below(item: pytest.Item, directory: str) -> bool:
     return resolve(item.path).is_relative_to(ROOT / directory)
 
 
+def belongs_to_plays(item: pytest.Item) -> bool:
+    markers = {marker.name for marker in item.iter_markers()}
+    if markers & {"system", "smoke"} or not is_below(item, "tests/unit"):
+        return False
+    return bool(markers & {"ansible", "slow"}) or any(is_below(item, directory) for directory in CLOUDS)
+
+
 def pytest_configure():
     """Ansible looks up the home directory by the account's name. In a container, the account may have none."""
     with contextlib.suppress(KeyError):
@@ -54,5 +65,7 @@ def pytest_collection_modifyitems(config, items):
         in_directory = any(is_below(item, directory) for directory in DIRECTORIES)
         if in_directory or (is_below(item, "embedded") and FIXTURES.intersection(item.fixturenames)):
             item.add_marker("system")
+        if belongs_to_plays(item):
+            item.add_marker("plays")
         if item.get_closest_marker("system") and not demanded and not is_prepared():
             item.add_marker(pytest.mark.skip(reason="needs root with all rights, and `make test-tools`"))

@@ -9,9 +9,13 @@ import sys
 from pathlib import Path
 
 import pytest
-from ansible.plugins.loader import init_plugin_loader
-from hypothesis import HealthCheck, settings
-from preflight import preflight_in
+
+try:
+    from ansible.plugins.loader import init_plugin_loader
+    from hypothesis import HealthCheck, settings
+    from preflight import preflight_in
+except ModuleNotFoundError as error:
+    sys.exit(f"{error}. Run `make test`, or: pip install -r requirements-dev.txt -c constraints.txt")
 
 # Tests read what each task did, which the callback of ansible.cfg leaves out.
 os.environ["ANSIBLE_STDOUT_CALLBACK"] = "ansible.builtin.default"
@@ -39,7 +43,7 @@ def pytest_runtest_protocol(item):
 
 
 def only_where_marked(event: str, arguments: tuple) -> None:
-    """Keep `make unit` quick: a test that starts Ansible belongs to `make plays`."""
+    """Keep `make test` quick: a test that starts Ansible belongs to `make plays`."""
     if event == "subprocess.Popen" and not marked and os.path.basename(arguments[0] or "") in PROGRAMS:
         raise RuntimeError("This test starts Ansible: mark it with @pytest.mark.ansible, or call the code itself")
 

@@ -46,7 +46,7 @@ def test_update_goes_in_batches_and_follows(run, world, monkeypatch):
         "JOB", "UPDATE", "ID", "STATUS", "CREATED", "BY", "STARTED", "LAST", "MODIFIED",
     ]  # fmt: skip
     assert ok(run("update", "list", "example", "--status=active")) == ""
-    assert ok(run("update", "list", "example", "--status=succeeded", "--user=nobody")) == ""
+    assert ok(run("update", "list", "example", "--status=succeeded", "--user=somebody-else")) == ""
     code, _out, err = run("update", "info", KEY)
     assert (code, err) == (6, "No active update found for this job.\n")
 

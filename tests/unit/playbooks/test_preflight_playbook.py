@@ -18,6 +18,7 @@ INVENTORY_ONLY = ("--skip-tags", "preflight_machines")
 
 
 @pytest.mark.ansible
+@pytest.mark.smoke
 def test_a_sound_inventory_passes(preflight):
     result = preflight(None, *INVENTORY_ONLY)
     assert result.returncode == 0, result.stdout + result.stderr
@@ -374,6 +375,7 @@ def test_bad_input_gets_one_clear_line(checked, change, said):
 
 
 @pytest.mark.ansible
+@pytest.mark.smoke
 def test_all_problems_are_told_at_once(preflight):
     def change(groups):
         for one in (one_address, two_masters, three_zookeepers, unknown_flag):

@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import re
 import subprocess
 from pathlib import Path
 
@@ -30,6 +31,7 @@ def test_lists_run_at_the_same_time(stages):
     done = stages("first good", "second other")
     assert done.returncode == 0
     assert done.stdout.index("ran good") < done.stdout.index("ran other")
+    assert re.search(r"^other +passed +\d+ s, processor +\d+ s$", done.stdout, re.MULTILINE)
 
 
 @pytest.mark.parametrize("lists", [("bad other", "good"), ("good", "bad other")])
@@ -37,6 +39,7 @@ def test_a_failure_fails_the_run_and_ends_its_list(stages, lists):
     done = stages(*lists)
     assert done.returncode == 1
     assert "bad            FAILED" in done.stdout
+    assert "bad] " in done.stdout + done.stderr, "the error of make"
     assert "ran other" not in done.stdout
 
 

@@ -30,3 +30,4 @@ def test_one_count(tmp_path, more, status, count):
     *_before, counted, advice = done.stdout.splitlines()
     assert (done.returncode, counted) == (status, count)
     assert "make test-all" in advice
+    assert "Processor time: " in done.stderr

@@ -50,6 +50,7 @@ def source(tmp_path):
 
 
 @pytest.mark.ansible
+@pytest.mark.smoke
 def test_the_graph_is_the_cluster(double, source):
     for name, role in {
         "zookeeper": "zookeeper",

@@ -13,6 +13,7 @@ from pathlib import Path
 
 import ansible
 import pytest
+from run_ansible import run_ansible
 
 ROOT = Path(__file__).parents[4]
 RUN = """
@@ -88,6 +89,17 @@ def test_present_again_and_absent(hosts):
     assert run(hosts, entries=None, state="absent")["changed"] is False
     assert hosts.read_bytes() == USER
     assert os.listdir(hosts.parent) == ["hosts"]
+
+
+@pytest.mark.ansible
+@pytest.mark.smoke
+def test_ansible_writes_the_block_once(hosts):
+    arguments = json.dumps({"path": str(hosts), "block": "blue", "entries": [ALPHA, BETA]})
+    here = ["-i", "here,", "-c", "local", "-e", json.dumps({"ansible_python_interpreter": sys.executable}), "here"]
+    for result in ("CHANGED", "SUCCESS"):
+        done = run_ansible(["ansible", *here, "-m", "aurora.cluster.hosts_file", "-a", arguments], cwd=ROOT)
+        assert f"here | {result}" in done.stdout, done.stdout + done.stderr
+        assert hosts.read_bytes() == USER + BLOCK
 
 
 def test_check_mode_and_diff_tell_exactly_what_a_run_does(hosts):
