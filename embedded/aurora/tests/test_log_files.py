@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Positions in rotated logs: the executor's writer and the observer's reader, with writes between any two requests."""
 
+import errno
 import os
 import pwd
 import random
@@ -8,16 +9,16 @@ import random
 import pytest
 from aurora.client import log_files
 from aurora.common.sandbox_files import open_below
-from aurora.executor import job
+from aurora.executor import job, mesos_quota
 from aurora.executor.log_files import Log, LogFiles
 from aurora.observer import files
 
 
 class Disk:
-    def __init__(self, path, size=50, backups=1000, former=False, room=2**50):
+    def __init__(self, path, size=50, backups=1000, former=False, room=2**50, quota=False):
         self.path, self.former, self.notes, self.read, self.meanwhile = path, former, [], 0, lambda: None
         self.policy = job.RotatePolicy(size, backups) if size else None
-        self.all = LogFiles(path, pwd.getpwuid(os.geteuid()), room)
+        self.all = LogFiles(path, pwd.getpwuid(os.geteuid()), room, quota)
         self.files, self.log = {}, log_files.Log(self.ask, "stdout", self.notes.append)
 
     def write(self, data, run=0):
@@ -113,8 +114,9 @@ def measure(path):
 
 
 @pytest.mark.parametrize("size", [0, 30_000, 400_000, 100 * ROOM], ids="log_size={}".format)
-def test_logs_keep_their_newest_lines_within_the_room_and_a_follower_misses_none(tmp_path, size):
-    chance, disk = random.Random(size), Disk(tmp_path, size, room=ROOM)
+@pytest.mark.parametrize("quota", [False, True], ids="quota={}".format)
+def test_logs_keep_their_newest_lines_within_the_room_and_a_follower_misses_none(tmp_path, size, quota):
+    chance, disk = random.Random(size), Disk(tmp_path, size, room=ROOM, quota=quota)
     written, followed, run = "", "", 0
     while len(written) < 5 * ROOM:
         run += chance.random() < 0.02
@@ -129,12 +131,57 @@ def test_logs_keep_their_newest_lines_within_the_room_and_a_follower_misses_none
     assert (written.endswith(kept), len(kept) > ROOM / 2, disk.notes) == (True, True, [DROP_NOTE])
 
 
-@pytest.mark.parametrize(("size", "blocks", "sizes"), [(0, 60, [600_000]), (450_000, 224, [440_000, 450_000])])
+@pytest.mark.parametrize(("size", "blocks", "sizes"), [(0, 104, [1_040_000]), (450_000, 224, [440_000, 450_000])])
 def test_logs_that_fit_keep_their_files(tmp_path, size, blocks, sizes):
     disk = Disk(tmp_path, size, backups=1, room=ROOM)
     for _block in range(blocks):
         disk.write(number_lines(0, 100).encode())
     assert [file.stat().st_size for file in sorted(tmp_path.glob("0/*"))] == sizes
+
+
+def test_first_trim_keeps_the_newest_half_and_a_follower_keeps_its_place(tmp_path):
+    disk = Disk(tmp_path, 0, room=ROOM)
+    disk.write(number_lines(0, 10_400).encode())
+    disk.text()
+    for number in range(10_400, 10_500):
+        disk.write(number_lines(number, 1).encode())
+    assert (disk.text(), disk.notes) == (number_lines(10_400, 100), [])
+    older, newer = ((tmp_path / "0" / name).read_text() for name in ("stdout.1", "stdout"))
+    count = len(older + newer) // 100
+    assert (older + newer == number_lines(10_500 - count, count), round(len(older) / ROOM, 1)) == (True, 0.5)
+
+
+def test_first_trim_keeps_the_end_of_each_busy_log(tmp_path):
+    room = Disk(tmp_path, room=ROOM).all
+    logs = [Log(room, tmp_path / name / "stdout", None) for name in "abcd"]
+    for log in logs * 27:
+        log.write(number_lines(0, 100).encode())
+    assert [round(measure(log.path.parent) / ROOM * 8) for log in logs] == [1] * 4
+
+
+def test_log_is_dropped_if_its_end_cannot_be_copied(tmp_path, monkeypatch):
+    def refuse(*_arguments):
+        raise OSError(errno.ENOSPC, "No space left on device")
+
+    monkeypatch.setattr(os, "sendfile", refuse)
+    disk = Disk(tmp_path, 0, room=ROOM)
+    disk.write(number_lines(0, 11_000).encode())
+    disk.write(b"next\n")
+    assert (disk.text(), sorted(os.listdir(tmp_path / "0"))) == ("next\n", ["stdout", "stdout.dropped"])
+
+
+@pytest.mark.parametrize(
+    ("flag", "isolation", "is_early"),
+    [("true", "posix/cpu,disk/du", True), ("false", "disk/du", False), ("true", "posix/cpu", False)],
+)
+def test_logs_keep_clear_of_a_quota_that_mesos_enforces(tmp_path, monkeypatch, flag, isolation, is_early):
+    settings = tmp_path / "settings"
+    settings.write_text(f'MESOS_ENFORCE_CONTAINER_DISK_QUOTA="{flag}"\nMESOS_ISOLATION="{isolation}"\n')
+    monkeypatch.setattr(mesos_quota, "SETTINGS", [tmp_path / "absent", settings])
+    disk = Disk(tmp_path, 0, room=ROOM, quota=mesos_quota.is_enforced())
+    for lines, name in ((7500, "stdout.1"), (2200, "stdout.dropped")):
+        disk.write(number_lines(0, lines).encode())
+        assert (tmp_path / "0" / name).exists() == is_early
 
 
 def test_log_keeps_its_end_when_other_files_take_its_room(tmp_path):

@@ -2,6 +2,7 @@
 """The output of one process of a task, read in pieces: each run in turn, and the rotated files of a run from old to new."""
 
 import itertools
+import re
 from collections.abc import Callable, Iterator
 from typing import Any
 
@@ -81,11 +82,29 @@ class Log:
             if self.file and number >= self.number and is_same_file(self.file, file):
                 self.number = number
                 return
+        if self.follow_cut():
+            return
         self.tell_of_drop(self.run)
         if self.file:
             self.note("the log was rotated or truncated, and lines may be missing here")
         self.number, self.file = files[-1] if files else (0, None)
         self.offset = self.skip = 0
+
+    def follow_cut(self) -> bool:
+        """If the executor has replaced the file by its end, move to the same place there. Return whether that place exists."""
+        if not self.file:
+            return False
+        mark = self.ask(self.run, self.stream + DROPPED, offset=0, length=PIECE) or {}
+        if not (cut := re.fullmatch(r"(\d{1,20}) (\d{1,20}) (\d{1,20})\n", mark.get("data", ""))):
+            return False
+        old_inode, new_inode, dropped = map(int, cut.groups())
+        if self.file.get("inode") != old_inode or self.offset < dropped:
+            return False
+        for number, file in self.list_files(self.run):
+            if file.get("inode") == new_inode:
+                self.number, self.file, self.offset = number, file, self.offset - dropped
+                return True
+        return False
 
     def read_run(self, ended: bool) -> Iterator[str]:
         if not self.file:

@@ -7,7 +7,8 @@ import os
 from collections.abc import Iterable
 from pathlib import Path
 
-# An empty file with this ending lies beside a log whose oldest output the executor has dropped.
+# A file with this ending lies beside a log whose oldest output the executor has dropped. It is empty, or it describes
+# the last file that was replaced by its end: "OLD_INODE NEW_INODE DROPPED_BYTES".
 DROPPED = ".dropped"
 
 

@@ -10,7 +10,8 @@ from collections import Counter
 from collections.abc import Iterator
 from pathlib import Path
 
-from .log_files import LOGS
+from ..common.sandbox_files import DROPPED
+from .log_files import DISK_BLOCK, LOGS
 from .runner import Runner
 
 DISK_INTERVAL = 60  # seconds between two measurements of a sandbox
@@ -21,13 +22,12 @@ NAMED = 3  # of the largest entries in a status
 
 def watch_disk(runner: Runner) -> None:
     limit, logs = runner.given.job.task.resources.disk, runner.output.files
+    logs.measure_room = lambda: measure_room(runner)
     pause = DISK_INTERVAL / 64
     while not runner.over.is_set():
         plain_before, logs_before = runner.output.measure_plain(), logs.total
-        sizes = measure_files(runner)
+        sizes = measure_room(runner)
         used = sizes.total()
-        if used <= limit:  # a task that fails keeps its logs, which may tell why
-            logs.set_room(limit - used)
         with contextlib.suppress(OSError):  # the agent's disk may be full for a while
             runner.checkpoint.write(disk=used + logs.total)
         if used > limit:
@@ -43,6 +43,15 @@ def watch_disk(runner: Runner) -> None:
                 break
 
 
+def measure_room(runner: Runner) -> Counter[str]:
+    """Give the logs the room that the other files leave, and return the sizes of these files."""
+    sizes = measure_files(runner)
+    room = runner.given.job.task.resources.disk - sizes.total()
+    if room >= 0:  # a task that fails keeps its logs, which may tell why
+        runner.output.files.set_room(room)
+    return sizes
+
+
 def measure_files(runner: Runner) -> Counter[str]:
     """Return the bytes below each top entry of the sandbox, without the logs that the executor can drop.
 
@@ -55,7 +64,8 @@ def measure_files(runner: Runner) -> Counter[str]:
             # With the lock, a log cannot be dropped between the two questions.
             with contextlib.suppress(OSError), logs.lock if top == LOGS else contextlib.nullcontext():
                 info = os.lstat(path)
-                if info.st_ino in seen or (top == LOGS and info.st_ino in logs.parts):
+                is_mark = path.endswith(DROPPED) and info.st_blocks * 512 <= DISK_BLOCK
+                if info.st_ino in seen or (top == LOGS and (is_mark or info.st_ino in logs.parts)):
                     continue
                 if info.st_nlink > 1:
                     seen.add(info.st_ino)

@@ -12,24 +12,41 @@ import re
 import stat
 import threading
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
 from ..common.sandbox_files import DROPPED, open_below
 from .job import RotatePolicy
+from .log_cut import keep_end, write_mark
 from .reports import say
 
 LOGS = ".logs"
-# Shares of the room.
-CROWDED = 2 / 3  # from here on files rotate, so that the oldest output can go without the newest
-PART = 1 / 16  # the size at which they rotate
-FULL = 0.9  # from here on the oldest files are dropped
-LEAST_ROOM = 256 * 1024  # bytes: a task whose own files fill its disk still has its last output
-LONGEST_END = 2**20  # bytes that stay of a large file; they pass through the memory
+# Shares of the room. Logs stay untouched until they exceed it for the first time, unless Mesos would then end the task.
+CROWDED = 2 / 3  # with Mesos' quota, files rotate from here on, so that the oldest output can go without the newest
+PART = 1 / 16  # the size at which crowded files rotate
+FULL = 0.9  # from here on the oldest of crowded files are dropped
+LARGE = 1 / 4  # a larger file was written while there was room, and keeps its end
+UNCOUNTED = 1 / 64  # of one log, between two counts
+# Bytes.
+MOST_UNCOUNTED = 65536
+LEAST_ROOM = 256 * 1024  # a task whose own files fill its disk still has its last output
+LONGEST_END = 2**30  # of a large file; output waits in its pipe while the end is copied
+LONGEST_END_WITH_QUOTA = 2**20  # Mesos counts the copy too
 DISK_BLOCK = 4096
 APPEND = os.O_WRONLY | os.O_APPEND | os.O_CREAT | os.O_NOFOLLOW | os.O_NONBLOCK
 LIBC = ctypes.CDLL(None)
+
+
+@contextlib.contextmanager
+def access_files_as(uid: int, gid: int) -> Iterator[None]:
+    """This concerns only the calling thread."""
+    group, user = LIBC.setfsgid(gid), LIBC.setfsuid(uid)
+    try:
+        yield
+    finally:
+        LIBC.setfsuid(user)
+        LIBC.setfsgid(group)
 
 
 @dataclass
@@ -43,23 +60,20 @@ class Part:
 class LogFiles:
     """All logs of one task. Any thread may write to them."""
 
-    def __init__(self, sandbox: Path, user: pwd.struct_passwd, room: float = math.inf) -> None:
+    def __init__(self, sandbox: Path, user: pwd.struct_passwd, room: float = math.inf, has_quota: bool = False) -> None:
         self.sandbox, self.user, self.room = sandbox, user, max(room, LEAST_ROOM)
         self.lock = threading.Lock()
         self.parts: dict[int, Part] = {}  # by inode, in the order of their last writes
         self.total = 0
+        self.has_quota = has_quota  # Mesos enforces the task's disk
         self.has_dropped = False
+        self.measure_room: Callable[[], object] = lambda: None  # calls set_room
 
     @contextlib.contextmanager
     def act_as_user(self) -> Iterator[None]:
         """Take the lock, and let this thread access files as the task's user."""
-        with self.lock:
-            group, user = LIBC.setfsgid(self.user.pw_gid), LIBC.setfsuid(self.user.pw_uid)
-            try:
-                yield
-            finally:
-                LIBC.setfsuid(user)
-                LIBC.setfsgid(group)
+        with self.lock, access_files_as(self.user.pw_uid, self.user.pw_gid):
+            yield
 
     def set_room(self, room: int) -> None:
         with self.act_as_user():
@@ -91,7 +105,10 @@ class LogFiles:
                 self.forget_part(inode)
 
     def is_crowded(self) -> bool:
-        return self.has_dropped or self.total > self.room * CROWDED
+        return self.has_dropped or self.total > self.room * (CROWDED if self.has_quota else 1)
+
+    def needs_first_trim(self) -> bool:
+        return self.is_crowded() and not (self.has_dropped or self.has_quota)
 
     def choose_oldest(self) -> tuple[int, Part]:
         """Spare the small logs of running processes, within one part of the room: a rare error is worth more than it takes."""
@@ -105,20 +122,40 @@ class LogFiles:
         return filled[0]
 
     def drop_oldest(self) -> None:
-        while (excess := self.total - self.room * FULL) > 0:
+        if self.needs_first_trim():
+            self.keep_newest_half()
+        while self.is_crowded() and self.total > self.room * FULL:
             inode, part = self.choose_oldest()
-            keep = 0
-            if part.size > self.room * CROWDED:  # written while there was room; its end may be the newest output
-                keep = int(max(0, min(part.size - excess - DISK_BLOCK, self.room * PART, LONGEST_END)))
-            self.forget_part(inode)
-            self.has_dropped = True
-            try:
-                if rest := part.log.drop_file(inode, keep):
-                    self.forget_part(rest.st_ino)
-                    self.parts = {rest.st_ino: Part(part.log, 0), **self.parts}
-                    self.note_size(part.log, rest)
-            except OSError as error:  # the file now counts as the task's own
-                say(f"cannot drop old output of {part.log.path}: {error}")
+            self.trim_part(inode, self.choose_end(part))
+
+    def choose_end(self, part: Part) -> float:
+        """Return the bytes that stay of the oldest file. The end of a large file may be the newest output."""
+        fitting = self.room * FULL - (self.total - part.size) - DISK_BLOCK
+        if self.has_quota:
+            return min(fitting, self.room * PART, LONGEST_END_WITH_QUOTA) if part.size > self.room * CROWDED else 0
+        return min(fitting, part.size / 2, self.room / 2) if part.size > self.room * LARGE else 0
+
+    def keep_newest_half(self) -> None:
+        """A file that is still written has new output at its end, so each such file keeps its share."""
+        share = self.room / 2 / self.total
+        for inode, part in [*self.parts.items()]:
+            keep = part.size - (self.total - self.room / 2)
+            if part.log.writes_to(inode):
+                keep = max(keep, part.size * share, self.room * PART)
+            if inode in self.parts and max(keep, 0) + DISK_BLOCK <= part.size:
+                self.trim_part(inode, keep)
+
+    def trim_part(self, inode: int, keep: float) -> None:
+        log = self.parts[inode].log
+        self.forget_part(inode)
+        self.has_dropped = True
+        try:
+            if rest := log.drop_file(inode, int(max(0, min(keep, LONGEST_END)))):
+                self.forget_part(rest.st_ino)
+                self.parts = {rest.st_ino: Part(log, 0), **self.parts}
+                self.note_size(log, rest)
+        except OSError as error:  # the file now counts as the task's own
+            say(f"cannot drop old output of {log.path}: {error}")
 
 
 class Log:
@@ -128,13 +165,20 @@ class Log:
         self.files, self.path, self.policy = files, path, policy
         self.handle = -1
         self.is_inside = False  # a log behind a link of the task's is written, but never trimmed
+        self.allowance = 0.0  # bytes until the next count, which costs more than a write
 
     def write(self, data: bytes) -> None:
+        with self.files.lock:
+            if len(data) < self.allowance:
+                self.allowance -= len(data)
+                write_all(self.handle, data)
+                return
         lines_end = data.rfind(b"\n") + 1
-        if self.files.is_crowded() and 0 < lines_end < len(data):  # so that a rotation can fall between two lines
+        if 0 < lines_end < len(data):  # so that a rotation can fall between two lines
             self.append(data[:lines_end])
-            data = data[lines_end:]
-        self.append(data)
+            self.write(data[lines_end:])
+        else:
+            self.append(data)
 
     def append(self, data: bytes) -> None:
         files = self.files
@@ -142,20 +186,45 @@ class Log:
             if self.handle < 0:
                 self.open_file()
             write_all(self.handle, data)
+            self.count_file()
+            if not files.needs_first_trim():
+                self.make_room(data.endswith(b"\n"))
+                return
+        with access_files_as(os.geteuid(), os.getegid()):
+            files.measure_room()  # the task may have removed files since the last measurement
+        with files.act_as_user():
+            self.count_file()
+            files.drop_oldest()
+            self.make_room(data.endswith(b"\n"))
+
+    def count_file(self) -> None:
+        self.allowance = 0
+        if self.handle >= 0 and self.is_inside:
             info = os.fstat(self.handle)
-            if self.is_inside:
-                files.forget_part(info.st_ino)
-                files.note_size(self, info)
-            try:
-                if self.policy and info.st_size >= self.policy.log_size:
-                    self.rotate_files(self.policy.backups)
-                elif self.must_rotate_early(info.st_size, data.endswith(b"\n")):
-                    self.rotate_files(None)
-            finally:
-                files.drop_oldest()
+            self.files.forget_part(info.st_ino)
+            self.files.note_size(self, info)
+
+    def make_room(self, at_line_end: bool) -> None:
+        if self.handle < 0:
+            return
+        files, size = self.files, os.fstat(self.handle).st_size
+        until_rotation = self.policy.log_size - size if self.policy else math.inf
+        try:
+            if self.policy and until_rotation <= 0:
+                self.rotate_files(self.policy.backups)
+            elif self.must_rotate_early(size, at_line_end):
+                self.rotate_files(None)
+            else:
+                self.allowance = min(MOST_UNCOUNTED, files.room * UNCOUNTED, files.room - files.total, until_rotation)
+        finally:
+            files.drop_oldest()
+
+    def writes_to(self, inode: int) -> bool:
+        return self.handle >= 0 and os.fstat(self.handle).st_ino == inode
 
     def close(self) -> None:
         with self.files.lock:
+            self.count_file()
             self.close_file()
 
     def open_file(self) -> None:
@@ -168,6 +237,7 @@ class Log:
         if self.handle >= 0:
             os.close(self.handle)
         self.handle = -1
+        self.allowance = 0
 
     @contextlib.contextmanager
     def open_directory(self, follow_links: bool = False) -> Iterator[int]:
@@ -217,20 +287,26 @@ class Log:
 
     def drop_file(self, inode: int, keep: int) -> os.stat_result | None:
         """Remove a file except its last `keep` bytes. Return the file that takes its place, if there is one."""
-        if self.handle >= 0 and os.fstat(self.handle).st_ino == inode:
+        if self.writes_to(inode):
             self.close_file()
+            if keep:  # or `tail -F` would take the end for new output
+                with contextlib.suppress(OSError):
+                    self.rotate_files(None)
+        mark = self.path.name + DROPPED
         with self.open_directory() as directory:
             for number, info in self.list_files(directory).items():
                 if info.st_ino != inode or not stat.S_ISREG(info.st_mode):
                     continue
                 name = self.name_file(number)
-                end = read_last_lines(directory, name, keep)
-                with contextlib.suppress(OSError):  # room matters more than the mark
-                    os.close(os.open(self.path.name + DROPPED, APPEND, 0o644, dir_fd=directory))
+                if keep:
+                    try:
+                        return keep_end(directory, name, keep, mark)
+                    except OSError as error:
+                        say(f"cannot keep the end of {self.path}: {error}")
+                write_mark(directory, mark)
                 os.unlink(name, dir_fd=directory)
-                if end or not number:
-                    with open(os.open(name, APPEND | os.O_EXCL, 0o644, dir_fd=directory), "wb", 0) as file:
-                        write_all(file.fileno(), end)
+                if not number:
+                    with open(os.open(name, APPEND | os.O_EXCL, 0o644, dir_fd=directory), "wb") as file:
                         return os.fstat(file.fileno())
         return None
 
@@ -238,15 +314,6 @@ class Log:
 def create_file(path: Path) -> int:
     path.parent.mkdir(parents=True, exist_ok=True)
     return os.open(path, APPEND, 0o644)
-
-
-def read_last_lines(directory: int, name: str, length: int) -> bytes:
-    if not length:
-        return b""
-    with open(os.open(name, os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK, dir_fd=directory), "rb") as file:
-        file.seek(max(0, file.seek(0, os.SEEK_END) - length))
-        data = file.read(length)
-    return data.partition(b"\n")[2] or data
 
 
 def write_all(handle: int, data: bytes) -> None:

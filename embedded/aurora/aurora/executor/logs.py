@@ -16,8 +16,9 @@ import threading
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
+from . import mesos_quota
 from .job import JobError, Logger, Resources
-from .log_files import LOGS, Log, LogFiles, create_file, write_all
+from .log_files import LOGS, Log, LogFiles, access_files_as, create_file, write_all
 from .reports import say
 from .sandbox import Sandbox
 from .settings import LOGGER_MODES
@@ -43,7 +44,7 @@ class Output:
 
     def __init__(self, sandbox: Sandbox, resources: Resources) -> None:
         self.sandbox = sandbox
-        self.files = LogFiles(sandbox.path, sandbox.user, resources.disk or math.inf)
+        self.files = LogFiles(sandbox.path, sandbox.user, resources.disk or math.inf, mesos_quota.is_enforced())
         self.pipe_sizes = [size for size in PIPE_SIZES if size <= resources.ram * PIPE_SHARE] or PIPE_SIZES[-1:]
         self.copiers: list[Copier] = []
         self.plain: list[Path] = []  # the files that processes write themselves
@@ -101,6 +102,7 @@ class Copier:
 
     def __init__(self, pipe: int, log: Log, console: int | None) -> None:
         self.pipe, self.log, self.lock = pipe, log, threading.Lock()
+        self.user = log.files.user
         self.ways: list[Callable[[bytes], None]] = [log.write]
         if console is not None:
             self.ways.append(functools.partial(write_all, console))
@@ -112,15 +114,20 @@ class Copier:
     def copy_all(self) -> None:
         poll = select.poll()
         poll.register(self.pipe, select.POLLIN)
-        while poll.poll()[0][1] & select.POLLIN:
-            self.copy_pending()
+        with access_files_as(self.user.pw_uid, self.user.pw_gid):
+            while poll.poll()[0][1] & select.POLLIN:
+                with self.lock:
+                    try:
+                        self.write(os.read(self.pipe, BLOCK))
+                    except BlockingIOError:  # copy_pending was quicker
+                        continue
         with self.lock:
             self.closed = True
             os.close(self.pipe)
             self.log.close()
 
     def copy_pending(self) -> None:
-        with self.lock, contextlib.suppress(BlockingIOError):
+        with self.lock, access_files_as(self.user.pw_uid, self.user.pw_gid), contextlib.suppress(BlockingIOError):
             if self.closed:
                 return
             pending = int.from_bytes(fcntl.ioctl(self.pipe, termios.FIONREAD, bytes(4)), sys.byteorder)
