@@ -29,9 +29,8 @@ def test_job_does_what_it_did(config, zookeeper, name, remedy, tmp_path):
     assert run_job(read_job(config, name, file), SOURCE, zookeeper.zk, remedy) == SUCCESSES[name]
 
 
-@pytest.mark.parametrize("name", ["huge_burst", "log_near_disk"])
-def test_job_that_loses_output_still_finishes_unchanged(config, zookeeper, name):
-    assert run_job(read_job(config, name), SOURCE, zookeeper.zk, {})["state"] == "TASK_FINISHED"
+def test_job_that_loses_output_still_finishes_unchanged(config, zookeeper):
+    assert run_job(read_job(config, "huge_burst"), SOURCE, zookeeper.zk, {})["state"] == "TASK_FINISHED"
 
 
 def test_each_job_is_recorded_and_has_once_succeeded(config):

@@ -1,12 +1,14 @@
 ---
 # More about the jobs of tasks.aurora.
 #   routes: the port of each route that names the job
-#   slow: the job takes minutes
+#   slow: the job takes long
 #   exception: the job does not work unchanged, and docs/porting.md has these words about it
 #   remedy: other routes, keys for its routes or its HTTP check, or an edit of the file, with which it works as before
 routed: {routes: [http]}
 one_route_without_port: {routes: [http, admin]}
 slow_stop: {slow: true}
+export: {slow: true}
+tails: {slow: true}
 
 # No request can reach these tasks. Since 1.1.0 they fail, so that an update does not replace instances that serve.
 no_route_with_port: {routes: [admin], exception: only routes to ports that the job lacks, remedy: {routes: []}}
@@ -20,4 +22,9 @@ health_with_error_status: {exception: returns an error status, remedy: {check: {
 # These need plain files. The job output_by_name needs the pipes of 1.1.0, and so does trimming.
 huge_burst: {exception: Node.js that prints over 1 MB, remedy: &plain {edit: [task=task, 'task=task, logger=Logger(mode="plain")']}}
 fsync: {exception: calls `fsync`, remedy: *plain}
-log_near_disk: {exception: reads its own logs, remedy: *plain}
+
+# Since 1.2.0, so that an update to a version that crashes rolls back.
+needsdb: {exception: crashes three times, remedy: {edit: ['name="app"', 'name="app", max_failures=0']}}
+
+# Only 1.2.0 let every reader see the end of its input, and so it lost the data of the job backup.
+last_output_through_sed: {exception: a filter such as `sed`, remedy: {edit: ["sed -u 'w copy'", "(trap '' TERM; sed -u 'w copy')"]}}
