@@ -43,7 +43,7 @@ test -z "$(find . ! -user ada)"
 as_ada rm -r .cache
 """
 
-# README's command without make, with the newest ansible-core that pip has for this Python.
+# The guide's command without make, with the newest ansible-core that pip has for this Python.
 WITHOUT_MAKE = """
 apt-get update -qq
 apt-get install -qq --yes --no-install-recommends git python3-venv >/dev/null
@@ -51,7 +51,7 @@ python3 -m venv ~/ansible
 . ~/ansible/bin/activate
 pip install --quiet ansible-core
 ansible-playbook site.yml && exit 1
-eval "$(grep '^ansible-playbook aurora.cluster.provision ' README.md)"
+eval "$(grep '^ansible-playbook aurora.cluster.provision ' docs/first-cluster.md)"
 ansible-playbook aurora.cluster.destroy
 """
 
