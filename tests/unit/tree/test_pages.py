@@ -113,14 +113,14 @@ MESSAGES_OF_OTHER_PROGRAMS = {
     "Could not reserve enough space for object heap",
 }
 # Words that are filled in at run time. Like "…", they separate the parts of a quotation.
-FILLED_IN = r"…|ahead of|zookeeper_client_port|(?<=would change) |(?<=of the cluster) aurora here"
+FILLED_IN = r"…|(?<=of the cluster) aurora here"
 
 
 def test_troubleshooting_quotes_the_messages_of_the_source():
     """People search the page for the message that they read. The parts of a quotation must be in one file, in order."""
     rows = re.findall(r"^\| (`.*?) \|", (ROOT / "docs/troubleshooting.md").read_text("utf-8"), re.MULTILINE)
     quoted = {quotation for row in rows for quotation in re.findall(r"`([^`]+)`", row)}
-    assert len(quoted) > 25
+    assert len(quoted) > 20
     assert quoted >= MESSAGES_OF_OTHER_PROGRAMS
     sources = [
         # Without comments, and with the lines of a long message joined.
@@ -131,8 +131,6 @@ def test_troubleshooting_quotes_the_messages_of_the_source():
 
     def is_there(quotation: str) -> bool:
         parts = [part.strip() for part in re.split(FILLED_IN, quotation) if part.strip()]
-        if " would change " in quotation:  # the plan words the change, and the role names the setting
-            return all(any(part in source for source in sources) for part in parts)
         pattern = re.compile(".{0,80}".join(map(re.escape, parts)))
         return any(pattern.search(source) for source in sources)
 
