@@ -18,6 +18,8 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups i
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.client_ports import cuts_off_ensembles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.first_start import explain_unseen_servers
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import is_new_ensemble
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.own_play import (
     Play,
     list_batches,
@@ -25,6 +27,11 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.own_play impo
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import is_confirmed
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.role_machine import (
+    build_questions,
+    judge_machine,
+    would_get_names,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.role_parameters import (
     list_bad_values,
     list_unshared_settings,
@@ -32,7 +39,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.role_par
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.role_place import (
     check_group,
     check_names,
-    list_needed_names,
+    compare_check_modes,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component_action import (
     ComponentAction,
@@ -116,6 +123,7 @@ class ActionModule(ComponentAction):
             "check": self.check_host,
             "look": self.inspect_host,
             "peer": self.inspect_peer,
+            "first_start": self.judge_first_start,
             "plan": self.make_plan,
             "order": self.order_turns,
         }
@@ -126,6 +134,7 @@ class ActionModule(ComponentAction):
     def check_host(self, role: str, task_vars: Values) -> Values:
         variables = RoleVariables(role, task_vars, self._templar)
         errors = check_group(role, variables) or list_bad_values(role, task_vars, variables)
+        errors += compare_check_modes(self._task.check_mode, variables)
         for warning in list_unshared_settings(role, task_vars):
             Display().warning(warning)
         if not errors and role in DAEMONS and role not in task_vars["group_names"]:
@@ -138,7 +147,7 @@ class ActionModule(ComponentAction):
             "in_step": strategy.endswith(("linear", "debug")),
             "is_ensemble": role in ENSEMBLES,
             "errors": errors,
-            "names": [] if errors else list_needed_names(role, variables),
+            "questions": {} if errors else build_questions(role, variables),
         }
 
     def inspect_host(self, role: str, task_vars: Values) -> Values:
@@ -147,11 +156,22 @@ class ActionModule(ComponentAction):
             errors.append(
                 f"cannot be inspected. Fix that, or leave it out with --limit: {machine['problem']['reason']}"
             )
-        would_get_names = self._task.check_mode and task_vars.get("__hosts_written", {}).get("changed")
-        if not errors and not would_get_names:
-            errors = check_names(role, RoleVariables(role, task_vars, self._templar), machine)
+        variables = RoleVariables(role, task_vars, self._templar)
+        if not errors and machine["user"]["id"] != 0:  # another user can neither inspect nor change a member
+            errors = judge_machine(role, task_vars, variables, None).refusals
+        if not errors and not would_get_names(task_vars):
+            errors = check_names(role, variables, machine)
         if errors:
             return {"objections": errors, "peers": []}
+        answer = self.look_after_election(role, task_vars)
+        verdict = judge_machine(role, task_vars, variables, next(iter(component_looks(answer)), None))
+        for warning in verdict.warnings:
+            Display().warning(warning)
+        if verdict.refusals:  # these also explain a look that has failed
+            return {"objections": verdict.refusals + answer.get("objections", []), "peers": []}
+        return {**answer, "peers": list_peers(role, task_vars)}
+
+    def look_after_election(self, role: str, task_vars: Values) -> Values:
         component, options = self.build_component({"role": role}, task_vars)
         answer = self.look_at(component, options, task_vars)
         # The role before may just have restarted a leader. Members that do not serve would all restart together.
@@ -159,7 +179,7 @@ class ActionModule(ComponentAction):
         while any(map(is_waiting, component_looks(answer))) and time.monotonic() < deadline:
             time.sleep(PAUSE)
             answer = self.look_at(component, options, task_vars)
-        return {**answer, "peers": list_peers(role, task_vars)}
+        return answer
 
     def inspect_peer(self, role: str, task_vars: Values) -> Values:
         """Look at the delegate with this host's description. So only what all members share counts as wanted, and no fact is set."""
@@ -177,6 +197,13 @@ class ActionModule(ComponentAction):
             seen["wanted"]["identity"] = [item for item in seen["wanted"]["identity"] if "operation" in item]
             return {"seen": seen}
         return {"reason": f"{task_vars['__peer']} cannot be inspected: {answer.get('msg')}"}
+
+    def judge_first_start(self, role: str, task_vars: Values) -> Values:
+        peers = plain(task_vars["__zookeeper_peers"]["results"])
+        if warning := explain_unseen_servers(task_vars["inventory_hostname"], peers):
+            Display().warning(warning)
+        looks = [plain(find_look(task_vars, role)), *(peer["seen"] for peer in peers if "seen" in peer)]
+        return {"is_new": is_new_ensemble(looks, task_vars["groups"][role])}
 
     def make_plan(self, role: str, task_vars: Values) -> Values:
         hostvars, groups = task_vars["hostvars"], dict(task_vars["groups"])

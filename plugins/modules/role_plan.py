@@ -20,9 +20,10 @@ options:
   step:
     description:
       - V(check) checks the host's group and variables, V(look) inspects the host, and V(peer) inspects another member of its ensemble.
+      - V(first_start) decides without a plan whether a ZooKeeper ensemble is new.
       - V(plan) makes the plan, and V(order) divides the members into batches.
     type: str
-    choices: [check, look, peer, plan, order]
+    choices: [check, look, peer, first_start, plan, order]
     required: true
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes
@@ -44,6 +45,10 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+is_new:
+  description: Whether all servers were inspected, and none has data.
+  returned: by the step V(first_start)
+  type: bool
 turns:
   description: The turn of each host. It is empty for a host without changes.
   returned: by the step V(plan)

@@ -58,7 +58,7 @@ def is_new_ensemble(looks: list[Mapping[str, Any]], group: list[str]) -> bool:
     """The filter _is_new_ensemble: return whether ZooKeeper's servers may vote without data, because none has any."""
     if len(group) < 2 or any(seen["state"] is not False for seen in looks):
         return False
-    return len(looks) == len(group) or not any(map(_was_started, looks))
+    return len(looks) == len(group)
 
 
 def _began_anew(seen: Mapping[str, Any], witness: Mapping[str, Any]) -> bool:

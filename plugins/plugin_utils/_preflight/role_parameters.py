@@ -55,13 +55,18 @@ def _check_together(role: str, values: Mapping[str, Any], task_vars: Mapping[str
     return [line.partition(": ")[2] for line in problems.lines()]
 
 
+def list_given_names(role: str, task_vars: Mapping[str, Any]) -> list[str]:
+    """Return the variables of a role that the user has set."""
+    defaults = read_role_files(role, "defaults")
+    names = [name for name in defaults if name in load_roles().options]
+    return [name for name in names if name in task_vars and task_vars[name] != defaults[name]]
+
+
 def list_bad_values(role: str, task_vars: Mapping[str, Any], variables: Mapping[str, Any]) -> list[str]:
     """Return what preflight would say of the values that the user gives a role. `variables` evaluates them."""
-    known, defaults = load_roles(), read_role_files(role, "defaults")
-    names = [name for name in defaults if name in known.options]
-    given = [name for name in names if name in task_vars and task_vars[name] != defaults[name]]
+    known, given = load_roles(), list_given_names(role, task_vars)
     errors = [*find_shared_ids(task_vars["hostvars"], task_vars["groups"])] if role == "zookeeper" else []
-    values = plain_variables(variables, [*given, *SECURITY])
+    values = plain_variables(variables, [*given, *SECURITY, "aurora_cluster_proxy"])
     for name, value in values.items():
         if not isinstance(value, Unresolved):
             errors += find_problems(name, _drop_tolerated(name, value), known)

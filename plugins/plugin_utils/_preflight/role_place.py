@@ -50,6 +50,15 @@ def check_group(role: str, variables: Variables) -> list[str]:
     return [f"{error}Add these lines to the inventory, or the same in YAML:{_show_group_lines(role, groups, outside)}"]
 
 
+def compare_check_modes(keyword: bool, variables: Variables) -> list[str]:
+    """Return an error if the keyword check_mode differs from --check. The roles' conditions see only the option."""
+    if keyword == variables["ansible_check_mode"]:
+        return []
+    return [
+        f"the role does not support the keyword `check_mode: {str(keyword).lower()}`. Remove the keyword, and use --check for a dry run"
+    ]
+
+
 def list_needed_names(role: str, variables: Variables) -> list[str]:
     """Return the inventory's names that a machine must resolve for this role."""
     groups = variables["groups"]

@@ -13,10 +13,13 @@
 
 - name: Gather facts about the machine
   aurora.cluster.machine_info:
-    names: "{{ _common_checked.names }}"
+    names: "{{ _common_checked.questions.names | default(omit) }}"
+    own_names: "{{ _common_checked.questions.own_names | default(omit) }}"
+    directories: "{{ _common_checked.questions.directories | default(omit) }}"
+    proxies: "{{ _common_checked.questions.proxies | default(omit) }}"
   register: _common_machine
 
-- name: Gather facts about the member
+- name: Check the machine, and gather facts about the member
   aurora.cluster.role_plan: {role: "{{ _common_role }}", step: look}
   register: _common_looked
 
@@ -36,20 +39,21 @@
 - name: Show the plan
   aurora.cluster.show:
     lines: "{{ _common_plan.table }}"
-  when: _common_plan.to_do
   run_once: "{{ _common_checked.in_step }}"
 
-- name: Carry out the plan, and stop at the first failure
-  ansible.builtin.include_tasks:
-    file: "{{ role_path }}/../_common/tasks/_act.yml"
-    apply: {any_errors_fatal: true}
+# The strategy free warns of any_errors_fatal, which takes no template.
+- name: Carry out the plan under the strategy free
+  ansible.builtin.include_tasks: "{{ role_path }}/{{ _common_next_tasks }}"
   vars: &planned
     __aurora_cluster_plan: "{{ _common_plan }}" # hides the plan of an earlier playbook
     _common_turn: "{{ _common_plan.turns[inventory_hostname] }}"
-  when: _common_checked.in_step
-
-# The strategy free warns of any_errors_fatal, which takes no template.
-- name: Carry out the plan
-  ansible.builtin.include_tasks: "{{ role_path }}/../_common/tasks/_act.yml"
-  vars: *planned
+    # Without work, the role only verifies. The plan sees neither health nor ACLs.
+    _common_next_tasks: "{{ '../_common/tasks/_act.yml' if _common_plan.to_do else 'tasks/' ~ _common_without_work | default('_turn.yml') }}"
   when: not _common_checked.in_step
+
+- name: Carry out the plan
+  ansible.builtin.include_tasks:
+    file: "{{ role_path }}/{{ _common_next_tasks }}"
+    apply: {any_errors_fatal: true}
+  vars: *planned
+  when: _common_checked.in_step

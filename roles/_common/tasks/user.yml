@@ -11,6 +11,6 @@
     _common_user_lines:
       - g {{ _common_user_group }} -
       - u {{ _common_user_name }} -:{{ _common_user_group }} - {{ _common_user_home }} /usr/sbin/nologin
-  check_mode: false
+  check_mode: "{{ false if ansible_check_mode else omit }}" # the keyword check_mode does not set this variable, and skips the task
   register: _common_user_made
   changed_when: "'Creating' in _common_user_made.stderr"

@@ -11,18 +11,5 @@
 - name: Start the Aurora scheduler
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/service.yml"
 
-- name: Check the health of the Aurora scheduler
-  ansible.builtin.import_tasks: "{{ role_path }}/tasks/health.yml"
-
-- name: Check that the scheduler has loaded the guard
-  aurora.cluster.scheduler_guard:
-    host: "{{ inventory_hostname }}"
-    port: "{{ aurora_scheduler_http_port }}"
-  when: __aurora_scheduler_kind == 'java' and not ansible_check_mode
-
-- name: Protect the schedulers' znodes with an ACL
-  ansible.builtin.import_role:
-    name: aurora.cluster._common
-    tasks_from: znodes
-  vars:
-    _common_znodes: {aurora: ["{{ aurora_scheduler_serverset_path }}", "{{ aurora_scheduler_log_zk_group_path }}"]}
+- name: Verify the Aurora scheduler
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/_verify.yml"

@@ -11,12 +11,5 @@
 - name: Start the Mesos master
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/service.yml"
 
-- name: Check the health of the Mesos master
-  ansible.builtin.import_tasks: "{{ role_path }}/tasks/health.yml"
-
-- name: Protect the masters' znode with an ACL
-  ansible.builtin.import_role:
-    name: aurora.cluster._common
-    tasks_from: znodes
-  vars:
-    _common_znodes: {mesos: ["{{ mesos_master_zk | regex_replace('^zk://[^/]*', '') }}"]}
+- name: Verify the Mesos master
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/_verify.yml"

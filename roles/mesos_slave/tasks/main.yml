@@ -5,3 +5,4 @@
     apply: {ignore_errors: false, ignore_unreachable: false} # a play must not ignore a refusal
   vars:
     _common_role: mesos_slave
+    _common_without_work: health.yml

@@ -77,6 +77,7 @@ def test_preflight_is_not_a_library():
         "machine_problems",
         "option_problems",
         "owners",
+        "role_machine",
         "role_parameters",
         "role_place",
     }

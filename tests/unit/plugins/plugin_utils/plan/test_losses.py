@@ -107,6 +107,7 @@ def test_only_the_servers_of_a_new_ensemble_may_vote_without_data():
     assert losses.is_new_ensemble([empty, empty, empty], GROUP)
     assert not losses.is_new_ensemble([holder(ZOOKEEPER), empty, empty], GROUP)
     assert not losses.is_new_ensemble([wiped, wiped], GROUP)  # --limit hides the survivor
+    assert not losses.is_new_ensemble([empty, empty], GROUP)
 
 
 @each_ensemble

@@ -1,0 +1,11 @@
+---
+# The end of a turn, and all that follows a plan without work. So nothing here may start the daemon.
+- name: Check the health of the Mesos master
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/health.yml"
+
+- name: Protect the masters' znode with an ACL
+  ansible.builtin.import_role:
+    name: aurora.cluster._common
+    tasks_from: znodes
+  vars:
+    _common_znodes: {mesos: ["{{ mesos_master_zk | regex_replace('^zk://[^/]*', '') }}"]}
