@@ -53,7 +53,7 @@ def find_pipes(pids: Iterable[int]) -> dict[PipeId, Pipe]:
             pipe = pipes.setdefault(identity, Pipe())
             pipe.paths.append(path)
             with contextlib.suppress(OSError):
-                mode = os.lstat(path).st_mode  # the link's mode tells how the pipe was opened
+                mode = os.lstat(path).st_mode  # the link's mode shows how the pipe was opened
                 if mode & stat.S_IRUSR:
                     pipe.readers.add(pid)
                 if mode & stat.S_IWUSR:
@@ -62,7 +62,7 @@ def find_pipes(pids: Iterable[int]) -> dict[PipeId, Pipe]:
 
 
 def sort_readers_first(pids: set[int], pipes: Iterable[Pipe]) -> list[int]:
-    """Put each process after all that get its output, also through others. A circle is cut anywhere."""
+    """Put each process after the direct and indirect readers of its output. A circle is cut anywhere."""
     readers: dict[int, set[int]] = defaultdict(set)
     for pipe in pipes:
         for writer in pipe.writers:

@@ -118,7 +118,7 @@ class Termination:
             end.note_users(pipe.writers)
             if not end.is_abandoned():
                 continue
-            # A parent that closes the input of its child, and lives on, means it.
+            # A parent that still runs has closed the input of its child on purpose.
             unaware = {pid for pid in pipe.readers - below(end.owners) if not self.may_see_end(pid)}
             if not unaware:
                 os.close(self.write_ends.pop(identity).handle)
