@@ -24,6 +24,13 @@ def install_programs(source: Path, root: Path) -> Path:
     return root
 
 
+def install_release(commit: str, base: Path) -> Path:
+    base.mkdir()
+    archive = subprocess.run(["git", "archive", commit], cwd=AURORA.parents[1], stdout=subprocess.PIPE, check=True)
+    subprocess.run(["tar", "--extract", "--directory", base], input=archive.stdout, check=True)
+    return install_programs(base / "embedded/aurora", base / "root")
+
+
 def write_certificate(path: Path) -> None:
     """Write a key and a certificate for 127.0.0.2 into one file."""
     command = ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes"]

@@ -24,7 +24,7 @@ from types import SimpleNamespace
 ROOT = Path(__file__).parents[2]
 sys.path[:0] = [str(ROOT / "embedded/aurora"), str(ROOT / "embedded/aurora/tests"), str(ROOT / "tools")]
 
-from _computer import AURORA, install_programs
+from _computer import AURORA, install_programs, install_release
 from _page import format_table, write_section
 from aurora.common import web
 from aurora.scheduler import api, flags
@@ -76,13 +76,6 @@ def run_client(root: Path, home: Path, *arguments: str) -> float:
             said.seek(0)
             sys.exit(f"aurora {' '.join(arguments)} failed:\n{said.read()[-2000:]}")
     return used.ru_utime + used.ru_stime + time.process_time() - before
-
-
-def install_release(base: Path) -> Path:
-    base.mkdir()
-    archive = subprocess.run(["git", "archive", FIRST_RELEASES["1.0.0"]], cwd=ROOT, stdout=subprocess.PIPE, check=True)
-    subprocess.run(["tar", "--extract", "--directory", base], input=archive.stdout, check=True)
-    return install_programs(base / "embedded/aurora", base / "root")
 
 
 @contextlib.contextmanager
@@ -142,7 +135,7 @@ def measure_row(root: Path, homes: list[Path], command: str, times: int) -> list
 def main(times: str = "5") -> None:
     with tempfile.TemporaryDirectory(prefix="aurora-bench-") as name, contextlib.ExitStack() as stack:
         base = Path(name)
-        roots = install_programs(AURORA, base / "root"), install_release(base / "release")
+        roots = install_programs(AURORA, base / "root"), install_release(FIRST_RELEASES["1.0.0"], base / "release")
         homes = [prepare_job(stack, roots[0], base / str(size), size) for size in SIZES]
         inspect = ("job", "inspect", KEY, str(homes[0] / "hello.aurora"))
         pairs = [[run_client(root, homes[0], *inspect) for root in roots] for _time in range(int(times))]
