@@ -83,7 +83,7 @@ def delete_affinity(request: Request) -> tuple:
 
 @command("listInstanceGroups", "list", "instancegroup")
 def list_instance_groups(request: Request) -> list[dict]:
-    return [row for row in owned_rows(request, "instancegroup") if (request.get("name") or "") in row["name"]]
+    return filtered(request, owned_rows(request, "instancegroup"), ("name",))
 
 
 @command("deleteInstanceGroup")

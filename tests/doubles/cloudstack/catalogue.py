@@ -73,7 +73,8 @@ def list_networks(request: Request) -> list[dict]:
 
 @command("listProjects", "list", "project")
 def list_projects(request: Request) -> list[dict]:
-    rows = [row for row in request.cloud.rows["project"] if row["name"] in request.user.projects]
+    everything = request.user.sees_others and request.flag("listall")
+    rows = [row for row in request.cloud.rows["project"] if everything or row["name"] in request.user.projects]
     return filtered(request, rows, ("name", "domainid"))
 
 

@@ -49,6 +49,9 @@ class User:
     def sees_others(self) -> bool:
         return self.admin or self.domain_admin
 
+    def sees_project(self, name: str) -> bool:
+        return self.sees_others or name in self.projects
+
 
 def now() -> str:
     return state.now("%Y-%m-%dT%H:%M:%S+0000")

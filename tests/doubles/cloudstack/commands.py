@@ -35,7 +35,7 @@ class Request:
     def need(self, name: str) -> str:
         value = self.params.get(name)
         if not value:
-            raise ApiError(431, f"Unable to execute API command due to missing parameter {name}", 4350)
+            raise ApiError(431, f"Unable to execute API command due to missing parameter {name}")
         return value
 
     def number(self, name: str) -> int | None:
@@ -96,7 +96,7 @@ class Request:
 
     def project(self) -> dict:
         row = self.cloud.by_id("project", self.params["projectid"])
-        if row is None or row["name"] not in self.user.projects:
+        if row is None or not self.user.sees_project(row["name"]):
             raise ApiError(431, f"Unable to find project by id {self.params['projectid']}", 4350)
         return row
 
@@ -116,7 +116,7 @@ def command(name: str, kind: str = "call", key: str = "") -> Callable:
 
 def may_see(user: User, row: dict) -> bool:
     if "project" in row:
-        return row["project"] in user.projects
+        return user.sees_project(row["project"])
     return user.sees_others or "account" not in row or row["account"] == user.account
 
 

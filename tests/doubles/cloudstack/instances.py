@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Commands for machines: list, deploy, start, stop, reboot, rename, destroy."""
+"""Commands for machines: list, deploy, start, stop, reboot, rename, resize, destroy."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ import uuid
 from ..hosting import Machine
 from .cloud import ApiError, Cloud, known_id, now, public
 from .commands import Request, command, filtered, may_see, owned_rows
+from .limits import GIB, check_limits
 from .world import HOST_CPUS, owner_of, owner_project
 
 DETAILS = set("all group nics stats secgrp tmpl servoff diskoff backoff iso volume min affgrp".split())  # noqa: SIM905 - a list of words reads better so
@@ -45,7 +46,7 @@ def free_address(cloud: Cloud, network: dict) -> str | None:
 
 
 def give_addresses(cloud: Cloud, row: dict) -> None:
-    for nic in row.get("nic") or []:  # a machine that never ran has no address yet
+    for nic in row.get("nic") or []:  # in a Basic zone, a machine that never ran has no address yet
         network = cloud.by_id("network", nic["networkid"])
         if "ipaddress" not in nic and (address := free_address(cloud, network)):
             nic.update(ipaddress=address, netmask=network["netmask"], gateway=network["gateway"])
@@ -210,12 +211,16 @@ def is_hosted(cloud: Cloud, row: dict) -> bool:
     return bool(network and network.get("cidr") == cloud.hosting.network)
 
 
-def check_capacity(row: dict) -> None:
+def place_on_host(cloud: Cloud, row: dict) -> None:
     if row.get("cpunumber", 0) > HOST_CPUS:
         raise ApiError(533, f"No destination found for a deployment for VM instance {row['id']}")
+    give_addresses(cloud, row)
+    for disk in cloud.rows["volume"]:
+        if disk.get("virtualmachineid") == row["id"]:
+            disk["state"] = "Ready"
 
 
-def check_name(cloud: Cloud, name: str, networks: list[dict]) -> None:
+def check_name(cloud: Cloud, name: str, networks: list[dict], renamed: dict | None = None) -> None:
     if not re.fullmatch(r"[A-Za-z]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?", name):
         raise ApiError(
             431,
@@ -225,7 +230,9 @@ def check_name(cloud: Cloud, name: str, networks: list[dict]) -> None:
         )
     ids = {network["id"] for network in networks}
     for row in cloud.rows["machine"]:
-        if row["name"] == name and ids & {nic["networkid"] for nic in row.get("nic") or []}:
+        if row is not renamed and row["name"] == name and ids & {nic["networkid"] for nic in row.get("nic") or []}:
+            if renamed:
+                raise ApiError(530, "Internal error executing command, please contact your system administrator", 4250)
             raise ApiError(
                 431,
                 f"The vm with hostName {name} already exists in the network domain: "
@@ -299,6 +306,8 @@ def deploy(request: Request) -> tuple:
     disk = offering.get("rootdisksize") or request.number("rootdisksize")
     if disk is not None and disk * 1024**3 < template["size"]:
         raise ApiError(431, "Unable to deploy: root disk size is smaller than the template's", 4350)
+    root = {"type": "ROOT", "size": disk * GIB if disk else template.get("size", 0)}
+    check_limits(request, [root, volume] if volume else [root])
     name = request.get("name") or f"VM-{uuid.uuid4()}"
     check_name(cloud, name, networks)
     if error := cloud.strike("deployVirtualMachine", name, "call"):
@@ -319,9 +328,9 @@ def deploy(request: Request) -> tuple:
         names = ",".join(key["name"] for key in keys)
         row.update(keypairs=names, _publickey="\n".join(key["_publickey"] for key in keys))
     row.update(size)
-    for disk_name, disk_fields in (("ROOT", {"type": "ROOT"}), ("DATA", volume)):
+    for disk_name, disk_fields in (("ROOT", root), ("DATA", volume)):
         if disk_fields:
-            its = {"name": f"{disk_name}-{row['id']}", "virtualmachineid": row["id"], "state": "Ready"}
+            its = {"name": f"{disk_name}-{row['id']}", "virtualmachineid": row["id"], "state": "Allocated"}
             cloud.add("volume", {**its, **disk_fields, **request.owner()})
     row["_userdata"] = user_data
     row["_rootdisksize"] = disk
@@ -335,10 +344,11 @@ def begin_deployment(cloud: Cloud, row: dict, networks: list[dict], address: str
         with cloud.lock:
             if address:
                 row["nic"][0].update(ipaddress=address, netmask=networks[0]["netmask"], gateway=networks[0]["gateway"])
+            if cloud.by_id("zone", row["zoneid"])["networktype"] != "Basic":
+                give_addresses(cloud, row)
             if not starts:
                 return {"virtualmachine": public(row)}
-            check_capacity(row)
-            give_addresses(cloud, row)
+            place_on_host(cloud, row)
             row["state"] = "Starting"
         if is_hosted(cloud, row):
             cloud.hosting.start(hosted(row))
@@ -364,8 +374,7 @@ def change_state(request: Request, allowed: tuple[str, ...], during: str, after:
     def finish() -> dict:
         if after == "Running":
             with cloud.lock:
-                check_capacity(row)
-                give_addresses(cloud, row)
+                place_on_host(cloud, row)
         if is_hosted(cloud, row):
             act(row)
         with cloud.lock:
@@ -383,6 +392,12 @@ def start(request: Request) -> tuple:
     def act(row: dict) -> None:
         request.cloud.hosting.start(hosted(row))
 
+    def refuse() -> dict:
+        raise ApiError(431, f"The virtual machine {machine['id']} ({machine['name']}) is already running")
+
+    machine = request.row("machine", "id")
+    if machine["state"] == "Running":
+        return {}, machine["name"], refuse, lambda: None
     return change_state(request, ("Stopped",), "Starting", "Running", act)
 
 
@@ -408,11 +423,22 @@ def rename(request: Request) -> dict:
     cloud, row, name = request.cloud, request.row("machine", "id"), request.need("name")
     if row["state"] in ("Error", "Expunging"):
         raise ApiError(431, f"Vm with id {row['id']} is not in the right state", 4350)
-    check_name(cloud, name, [cloud.by_id("network", nic["networkid"]) for nic in row.get("nic") or []])
+    check_name(cloud, name, [cloud.by_id("network", nic["networkid"]) for nic in row.get("nic") or []], row)
     row.update(name=name, displayname=request.get("displayname") or name)
     for way in cloud.rows["portforwardingrule"] + cloud.rows["publicipaddress"]:
         if way.get("virtualmachineid") == row["id"]:
             way["virtualmachinename"] = name
+    return {"virtualmachine": public(row)}
+
+
+@command("changeServiceForVirtualMachine")
+def change_offering(request: Request) -> dict:
+    row, offering = request.row("machine", "id"), request.row("offering", "serviceofferingid")
+    if row["state"] != "Stopped":
+        raise ApiError(431, f"Virtual machine {row['name']} cannot do this in state {row['state']}", 4350)
+    size = {**offering, **size_of(request, offering)}
+    row.update({field: size[field] for field in SIZES})
+    row.update(serviceofferingid=offering["id"], serviceofferingname=offering["name"])
     return {"virtualmachine": public(row)}
 
 
@@ -431,8 +457,6 @@ def destroy(request: Request) -> tuple:
     cloud = request.cloud
     expunge = request.flag("expunge")
     row = request.row("machine", "id")
-    if row["state"] in ("Destroyed", "Expunging"):
-        raise ApiError(431, f"Vm with id={row['id']} is already destroyed", 4350)
     volumes = [
         volume
         for volume in cloud.rows["volume"]
@@ -446,13 +470,15 @@ def destroy(request: Request) -> tuple:
     def finish() -> dict:
         if refused:
             raise ApiError(530, "Account does not have permission for expunging.")
-        if is_hosted(cloud, row):
+        if is_hosted(cloud, row) and before not in ("Destroyed", "Expunging"):
             cloud.hosting.destroy(hosted(row))
         with cloud.lock:
             # What never ran is not kept to be recovered.
-            row["state"] = "Expunging" if before == "Error" else "Destroyed"
+            row["state"] = "Expunging" if before in ("Error", "Expunging") else "Destroyed"
             for volume in volumes:
-                cloud.rows["volume"].remove(volume)
+                volume["state"] = "Destroy"
+                if expunge:
+                    cloud.rows["volume"].remove(volume)
             for volume in cloud.rows["volume"]:
                 if volume.get("virtualmachineid") == row["id"] and volume.get("type") != "ROOT":
                     del volume["virtualmachineid"]

@@ -4,6 +4,7 @@
 A line of recorded.jsonl is one of these. The server's ids are replaced by id-N.
 
 {"kind": …, "fields": …}                 the fields that users got for this kind of object, with their types
+{"server": "new"}                        the following requests went to a new installation
 {"step": …, "account": …}                who sent the following requests
 [COMMAND, PARAMETERS, STATUS, SUMMARY]   a request and its answer
 """

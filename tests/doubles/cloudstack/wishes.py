@@ -21,6 +21,7 @@ WRITES = (
     "enable",
     "replace",
     "update",
+    "change",
 )
 
 

@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import copy
 import json
 import re
 import time
@@ -10,6 +11,7 @@ import time
 import pytest
 from doubles.cloudstack import Double, User
 from doubles.cloudstack.cloud import ApiError, known_id
+from doubles.cloudstack.limits import VOLUMES, set_limit
 from doubles.cloudstack.recorded import collect_fields, read_lines, summarise
 from doubles.cloudstack.wishes import PUBLIC_KEY
 from doubles.cloudstack.world import add_default_group, owner_of, owner_project
@@ -31,6 +33,12 @@ GIVEN = {
     "id-191": ("network", "tier"),
     "id-232": ("project", "green"),
     "id-292": ("diskoffering", "Twenty"),
+    "id-1001": ("zone", "advanced"),
+    "id-1002": ("offering", "Medium"),
+    "id-1003": ("template", "Debian 12"),
+    "id-1004": ("network", "cluster"),
+    "id-1007": ("offering", "Huge"),
+    "id-1027": ("zone", "basic"),
 }
 
 
@@ -54,6 +62,15 @@ def begin_step(double, step, account):
     if step == "sg-project-2-again":
         name = "aurora-cluster-aurora"
         double.add_machine("own-zk", account=account, tags={"aurora_cluster": "aurora"}, group=name, keypairs=name)
+    if step in ("capacity", "limit-retry"):
+        double.cloud.add("keypair", {"name": "aurora-cluster-aurora", "_publickey": PUBLIC_KEY, **owner_of(account)})
+    if step == "limit-retry":
+        set_limit(double.cloud, account, VOLUMES, 1)
+        gone = double.add_machine("gone-newa", account=account, state="Destroyed")
+        double.cloud.add("volume", {"name": "ROOT-23", "virtualmachineid": gone["id"], **owner_of(account)})
+    if step == "by-hand":
+        double.add_machine("zookeeper1", account=account, tags={"aurora_cluster": "aurora"})
+        double.cloud.add("instancegroup", {"name": "aurora-cluster-aurora", **owner_of(account)})
     projects = ("blue", "green") if account == "member" else ()
     return User(account, "", account, projects=projects, domain_admin=account == "domain-admin")
 
@@ -102,6 +119,7 @@ def replayed():
     exchanges, fields, user = [], {}, None
     with Double() as double:
         set_up_accounts(double.cloud)
+        installed = copy.deepcopy(double.cloud.rows)
         default = double.cloud.may_expunge
         for line in read_lines():
             if isinstance(line, list):
@@ -111,6 +129,8 @@ def replayed():
                 learn_ids(recorded, summary, ids)
                 collect_fields(answer, {} if user.domain_admin else fields)
                 exchanges.append(((command, params), (status, without_ids(recorded)), (got, without_ids(summary))))
+            elif "server" in line:
+                double.cloud.rows = copy.deepcopy(installed)
             elif "step" in line:
                 user = begin_step(double, **line)
                 double.cloud.may_expunge = default or user.account in ("nat", "sizes")
@@ -119,7 +139,7 @@ def replayed():
 
 def test_verdicts_error_codes_and_states_are_the_servers(replayed):
     exchanges, _fields = replayed
-    assert len(exchanges) > 500
+    assert len(exchanges) > 650
     for request, server, double in exchanges:
         assert double == server, request
 
