@@ -18,6 +18,13 @@ description:
     next to the file, so the key and secret only need to be defined once.
   - A machine with invalid data causes a warning and does not affect the other machines. Values from the cloud are never
     treated as templates.
+notes:
+  - All host variables always exist. An unknown value is null or empty.
+  - O(include) and O(exclude) use the API's field names, such as C(zonename). C(cs listVirtualMachines) shows them.
+  - To group by a number, convert it to text, as in C(cloudstack_cpus | string).
+  - Each combination of file, endpoint, key and filters has its own cache, without user data and passwords. C(--flush-cache) refreshes it.
+  - If the cloud limits requests, the plugin waits up to five minutes. After a network error, it retries for 15 seconds.
+  - If the cloud keeps listing fewer machines than it counts, the plugin warns and does not cache the list.
 extends_documentation_fragment:
   - aurora.cluster.cloudstack
   - aurora.cluster.cloudstack.plugin
@@ -49,6 +56,7 @@ options:
       - Selects the machines of one owner, exactly as M(aurora.cluster.cloudstack_instances) does with this value as its C(project).
       - The value is the name or ID of a project. An empty string stands for the API key's own account, also for an administrator.
       - Cannot be combined with O(projects), O(domain) or O(account).
+      - Without it, the plugin warns if C(aurora_cluster_provider) is V(cloudstack), unless C(aurora_cluster_several_owners) is true.
     type: str
     version_added: 1.2.0
   projects:
@@ -166,13 +174,16 @@ cache_connection: ~/.cache/cloudstack
 cache_timeout: 600
 """
 
+from contextlib import suppress
 from functools import partial
 
+from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.client import from_options
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.host import facts
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.settings import ARGUMENT_SPEC, resolve
 from ansible_collections.aurora.cluster.plugins.plugin_utils._clouds.inventory import CloudInventory
 from ansible_collections.aurora.cluster.plugins.plugin_utils._cloudstack.query import Query, check, fetch
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.owners import ALLOW, describe_missing_owner
 
 
 class InventoryModule(CloudInventory):
@@ -189,8 +200,19 @@ class InventoryModule(CloudInventory):
         self.wanted["projects_given"] = self.get_option_and_origin("projects")[1] != "default"
         if (owner := self.get_option("owner")) is not None:
             self.wanted["owner"] = str(self.filled("owner", owner) or "")
+        else:
+            self._warn_of_missing_owner()
         self._query = Query(**self.wanted)
         check(self._query)
+
+    def _warn_of_missing_owner(self) -> None:
+        known = self.templar.available_variables
+        with suppress(ValueError, AnsibleError):  # preflight reports a wrong value
+            given = {
+                name: self.filled(name, known[name]) for name in ("aurora_cluster_provider", ALLOW) if name in known
+            }
+            if given and (warning := describe_missing_owner(given)):
+                self.display.warning(warning)
 
     def connection(self):
         self._connection = self.given(ARGUMENT_SPEC)

@@ -50,6 +50,14 @@ def _advise(file: str, line: str) -> str:
     return f"If that is intended, set {ALLOW}=true. Otherwise add this line to the inventory's {file}: {line}"
 
 
+def describe_missing_owner(variables: Mapping[str, Any]) -> str | None:
+    """Return the warning for a CloudStack inventory without `owner`. The machines cannot show whether their only account is the key's."""
+    if read(variables, "aurora_cluster_provider") != "cloudstack" or read(variables, ALLOW):
+        return None
+    advice = _advise("cloudstack.yml, in place of `projects`, `domain` and `account`", CLOUDSTACK_LINE)
+    return f"`owner` is not set, so a run may change a cluster of the same name in another account or project. {advice}"
+
+
 def _check_cloudstack(owners: dict[Owner, list[str]], variables: Mapping[str, Any]) -> list[str]:
     named = "; ".join(f"{owner.kind} {owner.name} has {_name_hosts(hosts)}" for owner, hosts in owners.items())
     advice = _advise("cloudstack.yml", CLOUDSTACK_LINE)
