@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.aurora.cluster.plugins.module_utils._clouds.errors import find_one
+from ansible_collections.aurora.cluster.plugins.module_utils._clouds.errors import find_all, find_one
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.rows import rows, text
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.errors import CloudStackError
 
@@ -18,7 +18,11 @@ def find_scope(cloud: Any, project: str | None) -> dict:
     """Return the parameters that confine a command to a project, or to the key's own account."""
     if not project:
         return {}
-    known = [row for row in rows(cloud.list("listProjects")) if text(row.get("id"))]
+    listed = rows(cloud.list("listProjects"))
+    # An administrator need not be a member. The own projects come first, because names repeat in other domains.
+    if not find_all(project, listed):
+        listed = rows(cloud.list("listProjects", listall=True))
+    known = [row for row in listed if text(row.get("id"))]
     return {"projectid": find_one("project", project, known)["id"]}
 
 

@@ -159,12 +159,16 @@ class Networks:
         if not is_source_nat(address):
             self.start(label, "disassociateIpAddress", id=address["id"])
             return
+        self.close(address)
+        pairs = [{"key": CLUSTER_TAG, "value": self._cluster}]
+        self.start(label, "deleteTags", resourceids=address["id"], resourcetype="PublicIpAddress", tags=pairs)
+
+    def close(self, address: dict) -> None:
+        """Remove the forwarded ports and the firewall rules of an address."""
         for there, remove in ((self.forwards(), self.unforward), (self.firewall(), self.forbid)):
             for row in there:
                 if text(row.get("ipaddressid")) == address["id"]:
                     remove(row)
-        pairs = [{"key": CLUSTER_TAG, "value": self._cluster}]
-        self.start(label, "deleteTags", resourceids=address["id"], resourcetype="PublicIpAddress", tags=pairs)
 
     # Ways in
 

@@ -48,7 +48,7 @@ class Removal:
                 )
             if others or not (whole or users & self._ids):
                 kept.append(row)
-            else:
+            elif not is_source_nat(row) or self._has_rules(row, forwards):
                 self._addresses.append(row)
         if whole:
             self._warn_of_addresses(addresses, forwards, going, set(names))
@@ -72,6 +72,9 @@ class Removal:
         self._tiers = [
             (row, acl) for acl in self._acls for row in networks if text(row.get("aclid")) == text(acl.get("id"))
         ]
+
+    def _has_rules(self, address: dict, forwards: list[dict]) -> bool:
+        return any(text(row.get("ipaddressid")) == address["id"] for row in forwards + self._nets.firewall())
 
     def _warn_of_addresses(self, addresses: list[dict], forwards: list[dict], going: list, staying: set[str]) -> None:
         """Name the addresses that stay in the machines' networks, unless they lead to other machines."""
@@ -153,7 +156,10 @@ class Removal:
 
     def _remove_addresses(self):
         for row in self._addresses:
-            self._nets.release(row)
+            if is_source_nat(row):  # it stays anyway, and the next provisioning finds it by its tag
+                self._nets.close(row)
+            else:
+                self._nets.release(row)
 
     def _remove_acls(self):
         for network, acl in self._tiers:

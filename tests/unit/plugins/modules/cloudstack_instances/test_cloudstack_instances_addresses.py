@@ -45,9 +45,11 @@ def test_the_source_nat_address_of_a_new_network(run, double, network, kind, pla
     [kept] = double.cloud.rows["publicipaddress"]
     [warning] = done["warnings"]
     assert f"{kept['ipaddress']}, which may incur charges: a source NAT address" in warning
-    assert (kept["issourcenat"], tags(kept)) == (True, {})
+    assert (kept["issourcenat"], tags(kept)) == (True, {"aurora_cluster": "blue"} if method == "port_forward" else {})
     assert double.cloud.rows["portforwardingrule"] == double.cloud.rows["firewallrule"] == []
     assert run(**gone(method=method))["changed"] is False
+    assert run(**wanted)["failed"] is False
+    assert (reached(double), len(double.cloud.rows["publicipaddress"])) == (["a", "b"], count)
 
 
 def test_a_source_nat_address_that_forwarded_ports_has_no_rules_left(run, double):
