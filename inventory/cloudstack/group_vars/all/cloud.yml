@@ -16,6 +16,11 @@ instances_cloudstack_offering: Medium
 instances_cloudstack_template: Debian 12
 instances_cloudstack_admin_cidrs: []
 
+# Without this, cloud-init may erase the machines' names from /etc/hosts at each boot. It applies only to new machines.
+instances_cloudstack_user_data: |
+  #cloud-config
+  manage_etc_hosts: false
+
 # CLUSTER=name in the environment names another cluster beside the usual one. Its machines are called zookeeper1-name and so on.
 instances_cloudstack_cluster: "{{ lookup('ansible.builtin.env', 'CLUSTER') | default('aurora', true) }}"
 instances_cloudstack_known_hosts: ~/.ssh/aurora-cluster-{{ instances_cloudstack_cluster }}.known_hosts

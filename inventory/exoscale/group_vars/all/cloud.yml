@@ -13,6 +13,11 @@ instances_exoscale_offering: standard.medium
 instances_exoscale_template: Linux Debian 12 (Bookworm) 64-bit
 instances_exoscale_admin_cidrs: []
 
+# Without this, cloud-init may erase the machines' names from /etc/hosts at each boot. It applies only to new machines.
+instances_exoscale_user_data: |
+  #cloud-config
+  manage_etc_hosts: false
+
 # CLUSTER=name in the environment names another cluster beside the usual one. Its machines are called zookeeper1-name and so on.
 instances_exoscale_cluster: "{{ lookup('ansible.builtin.env', 'CLUSTER') | default('aurora', true) }}"
 instances_exoscale_known_hosts: ~/.ssh/aurora-cluster-{{ instances_exoscale_cluster }}.known_hosts
