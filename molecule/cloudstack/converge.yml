@@ -1,5 +1,5 @@
 ---
-# This provisioning finishes the failed one of create.yml. The second run shows that it then changes nothing.
+# This provisioning finishes the failed ones of create.yml. The second run shows that it then changes nothing.
 - name: The machines
   ansible.builtin.import_playbook: ../../playbooks/provision.yml
 

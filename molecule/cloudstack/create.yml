@@ -2,7 +2,7 @@
 - name: A cloud
   ansible.builtin.import_playbook: double.yml
 
-- name: Another cluster of the same name, and a first attempt that fails
+- name: Another cluster of the same name, and three attempts that fail
   hosts: localhost
   connection: local
   gather_facts: false
@@ -30,9 +30,21 @@
         dest: "{{ double_directory }}/state-before.json"
         mode: "0600"
 
-    - name: Ask for an agent that no host can hold
+    - name: Allow the user one volume for each machine
+      ansible.builtin.command:
+        argv: [cs, updateResourceLimit, account=alice, resourcetype=2, "max={{ instances_cloudstack_machines | length }}"]
+      environment:
+        CLOUDSTACK_ENDPOINT: "{{ instances_cloudstack_endpoint }}"
+        CLOUDSTACK_KEY: admin-key
+        CLOUDSTACK_SECRET: admin-secret
+      changed_when: true
+
+    - name: Ask three times for an agent that no host can hold
       ansible.builtin.command:
         argv: [ansible-playbook, -i, "{{ playbook_dir }}/inventory", aurora.cluster.provision, -e, agent_offering=Huge]
+      loop: [1, 2, 3]
       register: __attempt
       changed_when: true
-      failed_when: __attempt.rc == 0 or 'insufficient capacity' not in __attempt.stdout
+      failed_when: __attempt.rc == 0 or 'insufficient capacity' not in __said or 'stays stopped' not in __said
+      vars:
+        __said: "{{ __attempt.stdout.split() | join(' ') }}"

@@ -13,13 +13,14 @@ description:
   - Creates, starts and tags the machines of a cluster, all in parallel. Missing machines are deployed and
     stopped ones are started.
   - A machine belongs to the cluster when it carries the tag C(aurora_cluster) with the value of O(cluster). Each machine gets this tag as soon as
-    its deployment has begun. No other machine is ever changed or removed.
+    its deployment has begun. If a run is killed before that, the machine is recognised by its instance group. No other machine is ever changed or removed.
   - Names are looked up and checked before anything is changed, and all problems are reported together.
   - If the deployment of one machine fails, the others continue. The module then fails and names the machine and the reason; the next
-    run deploys what is missing. A new machine that fails to start is destroyed immediately.
+    run deploys what is missing. A machine that fails to start stays stopped, and the next run starts it. A new machine in the state C(Error) is destroyed.
   - Existing machines are only destroyed with O(purge) or O(state=absent). If a machine is in an unusable state,
     the module reports it and fails without changing anything.
   - Zone, offering, template, networks and groups of an existing machine are not changed. The module warns if they differ.
+    Only a machine that has never run gets another offering.
 options:
   machines:
     description:
@@ -277,6 +278,15 @@ deployed:
   returned: success, and after a failed change
   type: list
   elements: str
+new:
+  description:
+    - Names of the machines that were created, or would be, even if they failed to start.
+    - Also those of an earlier run that had never started.
+    - A host key that is known for the address of such a machine belongs to another machine.
+  returned: success, and after a failed change
+  type: list
+  elements: str
+  version_added: 1.3.0
 started:
   description: Names of the machines that were started, or would be.
   returned: success, and after a failed change

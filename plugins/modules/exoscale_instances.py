@@ -196,6 +196,14 @@ deployed:
   returned: success, and after a failed change
   type: list
   elements: str
+new:
+  description:
+    - Names of the machines that were created, or would be, even if they failed to start.
+    - A host key that is known for the address of such a machine belongs to another machine.
+  returned: success, and after a failed change
+  type: list
+  elements: str
+  version_added: 1.3.0
 started:
   description: Names of the machines that were started, or would be.
   returned: success, and after a failed change

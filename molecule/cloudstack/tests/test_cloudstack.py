@@ -14,11 +14,12 @@ from pathlib import Path
 
 import pytest
 import testinfra
-from cs import CloudStack
+from cs import CloudStack, CloudStackApiException
 
 SCENARIO = Path(__file__).parents[1]
 ROOT = SCENARIO.parents[1]
 DOUBLE = Path("/var/lib/aurora-cluster/mol-cloudstack/double")
+ENDPOINT = "http://127.83.67.1:8080/client/api"
 MACHINES = {
     "control": ["zookeeper", "mesos_master"],
     "agent": ["mesos_slave"],
@@ -29,7 +30,13 @@ ENVIRONMENT = {**os.environ, "MOLECULE_PROJECT_DIRECTORY": str(ROOT)}
 
 @pytest.fixture(scope="module")
 def cloud():
-    return CloudStack("http://127.83.67.1:8080/client/api", "alice-key", "alice-secret", poll_interval=0.2)
+    return CloudStack(ENDPOINT, "alice-key", "alice-secret", poll_interval=0.2)
+
+
+@pytest.fixture
+def unlimited():
+    """The disks of destroyed machines count against the limit of create.yml."""
+    CloudStack(ENDPOINT, "admin-key", "admin-secret").updateResourceLimit(account="alice", resourcetype=2, max=-1)
 
 
 def rows(cloud):
@@ -73,6 +80,15 @@ def test_the_cloud_has_what_was_asked_for(cloud):
         tags = {tag["key"]: tag["value"] for tag in found[name]["tags"]}
         assert tags == {"aurora_cluster": "mol-cloudstack", "aurora_role": ",".join(groups)}
         assert found[name]["state"] == "Running"
+
+
+def test_the_failed_attempts_have_used_no_volume_and_had_none_to_spare(cloud):
+    assert sorted(disk["vmname"] for disk in cloud.listVolumes(fetch_list=True)) == sorted(MACHINES)
+    agent = rows(cloud)["agent"]
+    assert agent["serviceofferingname"] == "Medium"
+    same = {field: agent[field] for field in ("zoneid", "templateid", "serviceofferingid")}
+    with pytest.raises(CloudStackApiException, match="resource limit"):
+        cloud.deployVirtualMachine(name="fourth", networkids=agent["nic"][0]["networkid"], **same)
 
 
 def banner(source, way):
@@ -148,6 +164,7 @@ def test_a_machine_that_was_stopped_is_started_again(cloud):
         time.sleep(1)
 
 
+@pytest.mark.usefixtures("unlimited")
 def test_a_new_agent_takes_the_place_and_the_port_of_the_old_one(cloud):
     ports = forwarded_ports(cloud)
     ports["agent2"] = ports.pop("agent")
@@ -159,12 +176,13 @@ def test_a_new_agent_takes_the_place_and_the_port_of_the_old_one(cloud):
     assert "agent2" in [row["hostname"] for row in get(f"http://{control}:5050/slaves")["slaves"] if row["active"]]
 
 
+@pytest.mark.usefixtures("unlimited")
 def test_the_machines_are_destroyed_and_created_again_at_once(cloud):
     said = play("destroy", "-e", "instances_cloudstack_confirm=mol-cloudstack")
     assert (rows(cloud), forwarded_ports(cloud), cloud.listInstanceGroups(fetch_list=True)) == ({}, {}, [])
-    # Nothing was expunged: three machines, the agent that never started, and the replaced one.
+    # Nothing was expunged: three machines and the replaced one.
     disks = [disk["name"] for disk in cloud.listVolumes(fetch_list=True)]
-    assert len(disks) == 5
+    assert len(disks) == 4
     assert [disk for disk in disks if disk not in said] == []
     play("provision")
     assert {name: row["state"] for name, row in rows(cloud).items()} == dict.fromkeys(MACHINES, "Running")

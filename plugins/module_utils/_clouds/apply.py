@@ -9,7 +9,7 @@ import time
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.client import Job
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.errors import CloudError
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.plan import is_leaving, is_ours
-from ansible_collections.aurora.cluster.plugins.module_utils._clouds.provider import FAILED, MOVING, STOPPED
+from ansible_collections.aurora.cluster.plugins.module_utils._clouds.provider import FAILED, MOVING
 
 PROGRESS_INTERVAL = 30
 
@@ -84,6 +84,8 @@ class Apply:
         for step in steps:
             if step.action == "deploy":
                 self._deploy(step)
+            elif step.action == "start" and step.machine.never_ran:
+                self._start(step, "started", self._provider.start_first, step.machine, step.wanted)
             elif step.action == "start":
                 self._start(step, "started", self._provider.start, step.machine)
             if step.machine and step.action in ("start", "keep") and (step.add_tags or step.remove_tags):
@@ -111,9 +113,7 @@ class Apply:
             machine = machines.get(job.resource)
             if not machine or machine.id in self._there:
                 continue
-            # After a dropped job, nothing is wrong with a stopped machine. The next run starts it.
-            unstarted = machine.state == STOPPED and not job.dropped
-            if machine.state == FAILED or (unstarted and self._provider.discards_unstarted(step.wanted)):
+            if machine.state == FAILED:
                 self._start(step, "tidied", self._provider.destroy, machine)
         self._wait()
 

@@ -32,8 +32,6 @@ class Job:
         self.label = command
         # Whether the machine that it deploys has been given its tags.
         self.tagged = False
-        # Whether it failed for no reason of its own, as all jobs do when the server restarts.
-        self.dropped = False
         self.result = result
 
     @property

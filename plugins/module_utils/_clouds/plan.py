@@ -12,9 +12,13 @@ from ansible_collections.aurora.cluster.plugins.module_utils._clouds.provider im
     MOVING,
     RUNNING,
     STOPPED,
+    Machine,
 )
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.wishes import CLUSTER_TAG, ROLE_TAG
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
+
+# The facts that a machine gets anew before its first start.
+SIZE = ("offering", "cpus", "memory")
 
 
 class Step:
@@ -30,6 +34,11 @@ class Step:
     @property
     def changes(self):
         return self.action != "keep" or bool(self.remove_tags or self.add_tags)
+
+    @property
+    def is_new(self) -> bool:
+        """Whether the machine is wanted and has never run."""
+        return bool(self.action == "deploy" or (self.action == "start" and self.machine.never_ran))
 
 
 class Plan:
@@ -81,6 +90,8 @@ def drift(machine, wanted):
     """What differs and is not changed on a machine that exists, as texts: what is not as wanted, and what is there besides."""
     different, besides = [], []
     for field, want in wanted.facts.items():
+        if machine.never_ran and field in SIZE:
+            continue
         have = machine.facts.get(field)
         if have and field in wanted.joined:
             have = sorted({*have, *want})
@@ -127,6 +138,12 @@ def _step_for(plan, wanted, machines, cluster):
         plan.problems.append(
             f"{name}: machine {machine.id} is in state {machine.facts['state'] or 'unknown'} and will not be recreated automatically. "
             "Repair the machine in the cloud console, or delete it if you do not need its disk. Then run again"
+        )
+        return
+    if machine.never_ran and machine.zone_id not in (None, wanted.zone_id):
+        plan.problems.append(
+            f"{name}: this machine never started in zone {machine.facts['zone']}, and cannot move to {wanted.facts['zone']}. "
+            "Use a different name, and set `purge` to destroy the stopped machine"
         )
         return
     # One that is stopping is met in check mode, which does not wait for it.
@@ -203,14 +220,15 @@ def _recoverable(steps, destroyed, cluster):
             )
             problems.append(
                 f"{step.name}: {owner}was destroyed but can still be recovered with its disk. Recover or expunge machine "
-                f"{machine.id} in the cloud console, then run again"
+                f"{machine.id} in the cloud console, then run again. To free only the name, run "
+                f"`cs --post updateVirtualMachine id={machine.id} name=gone-{machine.id[:8]}`"
             )
     return problems
 
 
 def _joined(step):
     """The groups that a machine is in from this run on: all of a new one, and of one that is there those that its tag lacks."""
-    present = groups_of(step.machine.tags.get(ROLE_TAG)) if step.machine else ()
+    present = groups_of(step.machine.tags.get(ROLE_TAG)) if step.machine and not step.machine.never_ran else ()
     return set(groups_of(step.wanted.tags.get(ROLE_TAG))).difference(present)
 
 
@@ -220,7 +238,7 @@ def _perhaps_renamed(steps, others):
     for machine in others:
         groups = {*ENSEMBLES} & set(groups_of(machine.tags.get(ROLE_TAG)))
         new = [step.name for step in steps if step.wanted and groups & _joined(step)]
-        if new:
+        if new and not machine.never_ran:
             problems.append(
                 f"{machine}: `purge` would destroy this machine and its {', '.join(sorted(groups))} data, and {', '.join(new)} would replace "
                 "the machine without inheriting that data. "
@@ -234,9 +252,12 @@ def make_removal(names, machines, cluster):
     """The steps that remove machines of a cluster: those of the given names, or all."""
     plan = Plan()
     machines = [machine for machine in machines if machine.state != GONE]
-    ours = [machine for machine in machines if is_ours(machine, cluster) and (names is None or machine.name in names)]
-    plan.steps = [Step(str(machine), "destroy", machine) for machine in ours]
-    plan.warnings = _left_over(machines, cluster, set())
+    for machine in machines:
+        # A killed run has given no tag. With the tag of its groups, somebody has taken the machine out of the cluster.
+        interrupted = is_untagged(machine, cluster) and ROLE_TAG not in machine.tags
+        if (is_ours(machine, cluster) or interrupted) and (names is None or machine.name in names):
+            plan.steps.append(Step(str(machine), "destroy", machine))
+    plan.warnings = _left_over(machines, cluster, {step.machine.name for step in plan.steps})
     plan.problems = _obstacles(plan.steps)
     return plan
 
@@ -257,7 +278,7 @@ def _obstacles(steps):
 def _left_over(machines, cluster, names):
     """Warnings about machines that an interrupted run deployed and could not tag any more."""
     return [
-        f"{machine} ({machine.id}) was deployed for this cluster, but the run was interrupted before the machine was tagged. "
+        f"{machine} ({machine.id}) was deployed for this cluster, but lost its tag, or the run was interrupted before the machine was tagged. "
         f"The machine has been left unchanged. Tag it with {CLUSTER_TAG}={cluster}, or delete it manually."
         for machine in machines
         if is_untagged(machine, cluster) and machine.name not in names
@@ -267,6 +288,15 @@ def _left_over(machines, cluster, names):
 def _told(one):
     """The facts of a Machine or Wanted that are known, and its tags."""
     return {**{name: value for name, value in one.facts.items() if value not in (None, [])}, "tags": one.tags}
+
+
+def _resize(step: Step) -> Machine:
+    """Return a step's machine with the size that it will have."""
+    size = {field: step.wanted.facts.get(field) for field in SIZE}
+    differs = any(value not in (None, step.machine.facts.get(field)) for field, value in size.items())
+    if step.machine.never_ran and differs:
+        return step.machine._replace(facts={**step.machine.facts, **size})
+    return step.machine
 
 
 def difference(plan):
@@ -284,5 +314,5 @@ def difference(plan):
             running = step.wanted.facts["state"] if step.action == "start" else step.machine.facts["state"]
             kept = {key: value for key, value in step.machine.tags.items() if key not in step.remove_tags}
             tags = {**kept, **step.add_tags}
-            after[step.name] = {**before[step.name], "state": running, "tags": tags}
+            after[step.name] = {**_told(_resize(step)), "state": running, "tags": tags}
     return before, after

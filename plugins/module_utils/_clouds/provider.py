@@ -18,6 +18,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from ansible_collections.aurora.cluster.plugins.module_utils._clouds.client import Job
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.errors import CloudError
 
 # What a machine is doing. The cloud's own word for it is in Machine.facts["state"].
@@ -34,7 +35,7 @@ class Machine(NamedTuple):
     told in: state, zone, offering, template, key_pairs, security_groups and more, of the same names as in
     Wanted.facts; None stands for unknown, and so does an empty list but for those of KNOWN_EMPTY. `address` and
     `public_address` are texts or None. `row` is the API's own object and is for the provider only. `protected`:
-    somebody forbade to destroy it.
+    somebody forbade to destroy it. `never_ran`: the cloud has shown that it is stopped, and that its disks were never used.
     """
 
     name: str
@@ -49,6 +50,7 @@ class Machine(NamedTuple):
     row: dict
     protected: bool = False
     recoverable: bool = False
+    never_ran: bool = False
 
     @property
     def report(self):
@@ -176,6 +178,8 @@ class Provider:
     """
 
     tags_with_deployment = False
+    # What else than another try helps a machine that has never started.
+    unstarted_advice = ""
 
     def __init__(self, module, on_progress):
         """`on_progress` is for client.wait."""
@@ -220,9 +224,13 @@ class Provider:
         """Start the deployment of a Wanted; a client.Job whose `resource` is the machine's id, where it is told."""
         raise NotImplementedError
 
-    def discards_unstarted(self, wanted: Wanted) -> bool:
-        """Whether to destroy a new machine that is stopped because it failed to start."""
-        return False
+    def find_unstarted(self, stopped: list[Machine]) -> set[str]:
+        """Return the ids of those machines that provably never ran."""
+        return set()
+
+    def start_first(self, machine: Machine, wanted: Wanted) -> Job:
+        """Give a machine of `find_unstarted` the wanted offering, and start it."""
+        raise NotImplementedError
 
     def start(self, machine):
         """Start a machine that is stopped; a Job."""

@@ -15,13 +15,15 @@ from ansible_collections.aurora.cluster.plugins.module_utils._clouds.plan import
     difference,
     is_leaving,
     is_ours,
+    is_untagged,
     make_plan,
     make_removal,
 )
-from ansible_collections.aurora.cluster.plugins.module_utils._clouds.provider import Machine, Part
+from ansible_collections.aurora.cluster.plugins.module_utils._clouds.provider import STOPPED, Machine, Part
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.wishes import wish_problems
 
 OUTCOMES = {"deployed": "deploy", "started": "start", "destroyed": "destroy"}
+LISTING = "the list of machines"
 
 
 @contextmanager
@@ -82,7 +84,7 @@ class Run:
         wanted = self.wanted(problems)
         purge = self.params["purge"]
         names = None if purge else {machine.name for machine in wanted}
-        machines = self.machines(names)
+        machines = self.mark_unstarted(self.machines(names))
         plan = make_plan(wanted, machines, self.cluster, purge)
         plan.problems += self.provider.obstacles(plan.steps, machines)
         if plan.problems:
@@ -145,6 +147,22 @@ class Run:
         self.there = {machine.id for machine in machines}
         return machines
 
+    def mark_unstarted(self, machines: list[Machine]) -> list[Machine]:
+        own = [machine for machine in machines if is_ours(machine, self.cluster) or is_untagged(machine, self.cluster)]
+        stopped = [machine for machine in own if machine.state == STOPPED]
+        unstarted = self.provider.find_unstarted(stopped) if stopped else set()
+        return [machine._replace(never_ran=machine.id in unstarted) for machine in machines]
+
+    def explain_stopped(self, plan: Plan, ours: list[Machine], failed: dict[str, list[str]]) -> None:
+        """Add to the error of each machine that could not start what becomes of the machine."""
+        if LISTING in failed:
+            return
+        stopped = {machine.name for machine in ours if machine.state == STOPPED}
+        for step in plan.steps:
+            if step.wanted and step.name in stopped and step.name in failed:
+                advice = self.provider.unstarted_advice if step.is_new else ""
+                failed[step.name].append(f"The machine stays stopped, and the next run starts it. {advice}".strip())
+
     def note(self, name, before, after):
         self.before[name] = before
         self.after[name] = after
@@ -183,6 +201,7 @@ class Run:
             outcome: sorted(step.name for step in plan.steps if step.action == action)
             for outcome, action in OUTCOMES.items()
         }
+        outcomes["new"] = sorted(step.name for step in plan.steps if step.is_new)
         there = [self.report(step.machine) for step in plan.steps if step.machine]
         self.module.exit_json(changed=bool(self.after), machines=there, **outcomes, **self.result)
 
@@ -193,7 +212,7 @@ class Run:
             try:
                 machines = self.provider.machines()
             except CloudError as error:
-                failed.setdefault("the list of machines", []).append(str(error))
+                failed.setdefault(LISTING, []).append(str(error))
         return [machine for machine in machines if is_ours(machine, self.cluster)]
 
     def finish(self, plan, parts=(), removed=()):
@@ -235,6 +254,9 @@ class Run:
         self.provider.warn_of_remains()
         self.tell_warnings()
         outcomes = {outcome: sorted(apply.done.get(outcome, [])) for outcome in OUTCOMES}
+        existing = {machine.name for machine in ours}.union(outcomes["deployed"])
+        outcomes["new"] = sorted(step.name for step in plan.steps if step.is_new and step.name in existing)
+        self.explain_stopped(plan, ours, failed)
         reports = sorted((self.report(machine) for machine in ours), key=lambda report: str(report["name"]))
         if failed:
             self.module.fail_json(

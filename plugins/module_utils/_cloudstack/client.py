@@ -210,7 +210,6 @@ class CloudStack(client.Client):
         code = result.get("errorcode") or answer.get("jobresultcode") or INTERNAL
         said = said_in(result) or f"job {job.jobid} failed and the server gave no reason"
         error = self._api_error(job.command, 200, {}, {**result, "errorcode": code, "errortext": said})
-        job.dropped = not said_in(result) or "management server restart" in said
         return self._instead(job, error) if job.otherwise else error
 
     def _instead(self, job, error):

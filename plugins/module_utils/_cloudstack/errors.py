@@ -51,7 +51,8 @@ BY_TEXT = (
     (
         r"host ?name .* already exists",
         "Another machine in this network already has this name. In a shared network, that machine may belong to another account. "
-        "It may also have been destroyed but not yet expunged: then ask your cloud provider to expunge or recover it. "
+        "It may also have been destroyed but not yet expunged: then `cs listVolumes` (in a project, with projectid=ID) shows its "
+        "virtualmachineid, and `cs --post updateVirtualMachine id=ID name=ANOTHER-NAME` frees the name. "
         "Otherwise use a different name, for example with your cluster name at its end.",
     ),
 )

@@ -31,7 +31,7 @@ class InstanceGroup(Removable):
             if any(machine.begun == self._cluster for machine in going):
                 self.warnings.append(f"Keeping {self.label}: {error.text}.")
             return None
-        # The server also matches parts of names.
+        # The server may ignore case.
         self._ids = [row["id"] for row in listed if row.get("name") == self._name and row.get("id")]
         members = [machine for machine in staying if machine.state != GONE and machine.begun == self._cluster]
         return "present" if self._ids and not self.is_used(members) else None

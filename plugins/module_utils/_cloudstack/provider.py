@@ -35,6 +35,10 @@ from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.listing
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.names import Names
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.public_access import NOT_WISHED, PublicAccess
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.templates import describe_foreign_origin
+from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.unstarted import (
+    has_blank_disks,
+    needs_offering,
+)
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.wanted import resolve_machines
 
 NOT_OFFERED, NOT_PERMITTED = 432, 531
@@ -82,6 +86,8 @@ def machine_of(row):
 
 
 class CloudStackProvider(provider.Provider):
+    unstarted_advice = "You can still change its offering. For other changes, use a different name and set `purge`."
+
     def __init__(self, module, on_progress):
         super().__init__(module, on_progress)
         self.client = from_options(
@@ -151,8 +157,9 @@ class CloudStackProvider(provider.Provider):
         """What keeps new machines from being made. Of a machine that exists, it is only a warning."""
         refused, warned = Lookup(), Lookup()
         for step in [step for step in steps if step.wanted]:
+            is_sized_now = step.action == "deploy" or needs_offering(step.machine, step.wanted)
             for refusal in step.wanted.wish["refusals"]:
-                (refused if step.action == "deploy" else warned).problem(step.name, refusal)
+                (refused if is_sized_now else warned).problem(step.name, refusal)
             if step.machine and (
                 origin := describe_foreign_origin(step.machine, step.wanted.wish["foreign_templates"])
             ):
@@ -228,14 +235,26 @@ class CloudStackProvider(provider.Provider):
         """A cloud may ignore startvm."""
         return self.start(machine) if machine.id and machine.state != provider.RUNNING else None
 
-    def discards_unstarted(self, wanted: provider.Wanted) -> bool:
-        if not wanted.wish["address"] or self._destruction.expunges():
-            return True
-        self.warnings.append(
-            f"Keeping {wanted.name} stopped, because a destroyed machine would block its address. The next run starts it. "
-            "For a smaller offering, also change the machine's offering in the cloud console."
-        )
-        return False
+    def find_unstarted(self, stopped: list[Machine]) -> set[str]:
+        try:
+            disks = rows(self.client.list("listVolumes", **self.scope))
+        except CloudStackError as error:
+            if not error.refused:
+                raise
+            names = ", ".join(sorted(map(str, stopped)))
+            self.warnings.append(
+                f"Cannot tell whether {names} ever ran, so offerings and known host keys stay. {error}"
+            )
+            return set()
+        return {machine.id for machine in stopped if has_blank_disks(machine, disks)}
+
+    def start_first(self, machine: Machine, wanted: provider.Wanted) -> Job:
+        if needs_offering(machine, wanted):
+            params = {"id": machine.id, "serviceofferingid": wanted.wish["offering"]["id"]}
+            if wanted.wish["size"]:
+                params["details"] = [wanted.wish["size"]]
+            self.client.call("changeServiceForVirtualMachine", **params)
+        return self.start(machine)
 
     def start(self, machine):
         return self.client.start("startVirtualMachine", id=machine.id)

@@ -63,7 +63,7 @@
               ports: "{{ instances_cloudstack_public_ports }}"
       register: __instances_cloudstack_done
 
-  # Of those that were deployed before another one failed, too.
+  # Also after a failure: a machine that did not start has taken its address too.
   always:
     # It knows by which address ssh reaches a machine, which may be that of another network.
     - name: Refresh the inventory
@@ -77,9 +77,9 @@
       loop: "{{ (__new | map(attribute='address') + __new | map(attribute='public_address') + __forwarded + __reached) | select | unique }}"
       vars:
         __forwarded: "{{ __new | aurora.cluster._forwarded_ssh }}"
-        __listed: "{{ __instances_cloudstack_done.deployed | default([]) | select('in', hostvars) | map('extract', hostvars) | list }}"
+        __listed: "{{ __instances_cloudstack_done.new | default([]) | select('in', hostvars) | map('extract', hostvars) | list }}"
         __reached: "{{ __listed | map(attribute='ansible_host', default='') | list }}"
-        __new: "{{ __instances_cloudstack_done.machines | default([]) | selectattr('name', 'in', __instances_cloudstack_done.deployed | default([])) | list }}"
+        __new: "{{ __instances_cloudstack_done.machines | default([]) | selectattr('name', 'in', __instances_cloudstack_done.new | default([])) | list }}"
 
 - name: Check that the inventory has no machines of other owners
   ansible.builtin.fail:

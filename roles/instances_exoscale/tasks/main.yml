@@ -64,7 +64,7 @@
               ports: "{{ instances_exoscale_public_ports }}"
       register: __instances_exoscale_done
 
-  # Of those that were deployed before another one failed, too.
+  # Also after a failure: a machine that did not start has taken its address too.
   always:
     # It knows by which address ssh reaches a machine, which may be a private one.
     - name: Refresh the inventory
@@ -77,9 +77,9 @@
         state: absent
       loop: "{{ (__new | map(attribute='public_address') + __reached) | select | unique }}"
       vars:
-        __listed: "{{ __instances_exoscale_done.deployed | default([]) | select('in', hostvars) | map('extract', hostvars) | list }}"
+        __listed: "{{ __instances_exoscale_done.new | default([]) | select('in', hostvars) | map('extract', hostvars) | list }}"
         __reached: "{{ __listed | map(attribute='ansible_host', default='') | list }}"
-        __new: "{{ __instances_exoscale_done.machines | default([]) | selectattr('name', 'in', __instances_exoscale_done.deployed | default([])) | list }}"
+        __new: "{{ __instances_exoscale_done.machines | default([]) | selectattr('name', 'in', __instances_exoscale_done.new | default([])) | list }}"
 
 - name: Check that the inventory lists the machines
   ansible.builtin.assert:

@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import base64
 import json
 import os
 import re
@@ -192,6 +193,20 @@ def test_a_new_machine_has_no_old_host_key_at_any_address(play, sample, tmp_path
     assert known.read_text() == f"10.202.0.3 {key}\n"
 
 
+@pytest.mark.system
+def test_a_machine_that_could_not_start_has_no_old_host_key(play, double, tmp_path):
+    """In a Basic zone, only the start gives a machine its address."""
+    known = tmp_path / ".ssh/aurora-cluster-aurora.known_hosts"
+    known.write_text(f"10.200.0.2 {PUBLIC_KEY}\n10.203.0.2 {PUBLIC_KEY}\n")
+    (tmp_path / "present.yml").write_text(PRESENT)
+    machines = [{"name": "m1"}, {"name": "m2", "zone": "advanced-sg"}]
+    failed = play(tmp_path / "present.yml", **prefixed(machines=machines, offering="Huge"))
+    assert (failed.returncode, known.read_text()) == (2, f"10.200.0.2 {PUBLIC_KEY}\n"), said(failed)
+    done = play(tmp_path / "present.yml", **prefixed(machines=machines))
+    assert (done.returncode, known.read_text()) == (0, ""), said(done)
+    assert base64.b64decode(double.machine("m1")["_userdata"]) == b"#cloud-config\nmanage_etc_hosts: false\n"
+
+
 def test_networks_are_not_opened_without_a_word_on_who_may_come(play, double):
     done = play("playbooks/provision.yml", "--check", **ISOLATED, instances_cloudstack_admin_cidrs=[])
     assert done.returncode == 2
@@ -314,7 +329,10 @@ def test_the_line_and_the_variable_in_the_refusal_both_help(play, double, old_sa
     assert refused.returncode == 2
     assert "is not set, but project green has zk" in said(refused)
     assert line in said(refused)
+    assert "`owner` is not set" in said(refused)
     add_zookeeper(double)
-    assert play("playbooks/_parts/options.yml", aurora_cluster_several_owners="yes").returncode == 0
+    allowed = play("playbooks/_parts/options.yml", aurora_cluster_several_owners="yes")
     old_sample.write_text(f"{old_sample.read_text()}{line}\n")
-    assert play("playbooks/_parts/options.yml", instances_cloudstack_project="green").returncode == 0
+    selected = play("playbooks/_parts/options.yml", instances_cloudstack_project="green")
+    for done in (allowed, selected):
+        assert (done.returncode, "`owner`" in said(done)) == (0, False)

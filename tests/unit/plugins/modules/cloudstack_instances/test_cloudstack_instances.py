@@ -99,12 +99,14 @@ def test_a_machine_on_its_way_is_waited_for(run, double):
 
 @pytest.mark.usefixtures("expunging")
 def test_a_failed_deployment_leaves_the_others_and_the_second_run_finishes(run, double):
+    """A role that may not start machines deploys in one step, whose failure leaves the state Error."""
+    double.cloud.faults.append(Fault("startVirtualMachine", "not available", 432, where="call", times=None))
     double.cloud.faults.append(Fault("deployVirtualMachine", name="b", text="No suitable host", code=533))
     first = run(**wish("a", "b", "c"))
     assert first["failed"]
     assert "b: " in first["msg"]
     assert "No suitable host" in first["failed_parts"]["b"]
-    # What is left of a machine that never ran goes at once.
+    # A new machine in the state Error goes at once.
     assert (first["deployed"], first["destroyed"], names(double)) == (["a", "c"], [], ["a", "c"])
     kept = double.machine("a")["id"]
 
@@ -144,9 +146,8 @@ def test_a_run_that_died_before_the_tag_is_taken_up_again(run, double):
     assert first["failed"]
     assert tags(double.machine("a")) == {}
 
-    removal = run(state="absent", cluster="blue")
-    assert (removal["destroyed"], names(double)) == ([], ["a"])
-    assert any("interrupted before the machine was tagged" in text for text in removal["warnings"])
+    other = run(check_mode=True, **wish("b"))
+    assert any("interrupted before the machine was tagged" in text for text in other["warnings"])
 
     second = run(**wish("a"))
     assert (second["failed"], second["deployed"]) == (False, [])
@@ -303,3 +304,24 @@ def test_nothing_secret_is_told(run, double):
     assert result["failed"]
     assert "a-secret-that-is-wrong" not in str(result)
     assert "Check the API key" in result["msg"]
+
+
+@pytest.mark.usefixtures("expunging")
+def test_destroy_removes_the_untagged_machine_of_a_killed_run(run, double):
+    double.cloud.faults.append(Fault("createTags", name="a"))
+    assert run(**wish("a"))["failed"]
+    done = run(**wish(state="absent") | {"machines": None})
+    assert (done["destroyed"], done["warnings"], names(double), names(double, "keypair")) == (["a"], [], [], [])
+
+
+def test_destroy_keeps_untagged_machines_that_no_killed_run_of_the_cluster_left(run, double):
+    double.add_machine("taken-out", group="aurora-cluster-blue", tags={"aurora_role": "zookeeper"})
+    double.add_machine("moved", group="aurora-cluster-blue", tags={"aurora_cluster": "red"})
+    double.add_machine("other", group="aurora-cluster-red")
+    assert run(cluster="blue", state="absent")["destroyed"] == []
+
+
+def test_a_domain_administrator_names_a_project_without_being_a_member(run, double):
+    wanted = {"cluster": "blue", "project": "green", "machines": [machine("a")]}
+    assert "not visible to this API key" in run(user="bob", **wanted)["msg"]
+    assert (run(user="carol", **wanted)["deployed"], double.machine("a")["project"]) == (["a"], "green")

@@ -301,11 +301,15 @@ def test_what_a_network_offering_says_counts(run, double):
     assert len(double.cloud.rows["egressrule"]) == 1
 
 
-def test_a_failed_deployment_is_reached_once_it_is_repaired(run, double):
+@pytest.mark.parametrize(("may_start", "kept"), [(True, ["a", "b"]), (False, ["b"])], ids=["Stopped", "Error"])
+@pytest.mark.usefixtures("expunging")
+def test_a_failed_deployment_is_reached_once_it_is_repaired(run, double, may_start, kept):
+    if not may_start:
+        double.cloud.faults.append(Fault("startVirtualMachine", "not available", 432, where="call", times=None))
     double.cloud.faults.append(Fault("deployVirtualMachine", name="a", text="No suitable host"))
     first = run(**isolated("a", "b"))
     assert first["failed_parts"].keys() == {"a"}
-    assert [name for name, _port in reach(double).values()] == ["b"]
+    assert sorted(name for name, _port in reach(double).values()) == kept
     second = run(**isolated("a", "b"))
     assert (second["failed"], sorted(name for name, _port in reach(double).values())) == (False, ["a", "b"])
     assert run(**isolated("a", "b"))["changed"] is False

@@ -4,12 +4,14 @@
 from __future__ import annotations
 
 import json
+import re
 import time
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.client import READS, CloudStack
 from doubles.cloudstack import Fault
 from doubles.cloudstack.gateway import ways
+from doubles.cloudstack.limits import STORAGE, VOLUMES, set_limit
 from doubles.cloudstack.wishes import machine, names, removal, wish, writes
 
 
@@ -58,14 +60,6 @@ def kill(run, double, monkeypatch):
         return False
 
     return kill
-
-
-def test_a_machine_without_capacity_is_created_with_a_smaller_offering(run, double):
-    failed = run(cluster="blue", machines=[machine("a"), machine("big", offering="Huge")])
-    assert "insufficient capacity" in failed["failed_parts"]["big"]
-    assert (failed["deployed"], alive(double)) == (["a"], {"a": "Running"})
-    assert "-big (disk ROOT-" in failed["warnings"][0]
-    assert run(cluster="blue", machines=[machine("a"), machine("big")])["deployed"] == ["big"]
 
 
 def test_an_existing_machine_that_fails_to_start_stays(run, double):
@@ -202,7 +196,7 @@ def test_a_failed_start_does_not_block_a_fixed_address(run, double):
         "machines": [machine("a", zone="advanced", networks=["storage"], address="10.202.0.9")],
     }
     double.cloud.faults.append(Fault("startVirtualMachine"))
-    assert "Keeping a stopped" in run(**wanted)["warnings"][0]
+    assert "stays stopped" in run(**wanted)["failed_parts"]["a"]
     assert run(**wanted)["started"] == ["a"]
     run(cluster="blue", state="absent")
     assert "A destroyed machine keeps its address" in run(**wanted)["msg"]
@@ -214,3 +208,25 @@ def test_a_machine_that_the_cloud_refuses_to_purge_can_be_kept(run, double):
     assert "public access may be gone" in run(purge=True, **isolated("a"))["failed_parts"]["b"]
     assert names(double) == ["a", "b"]
     assert (run(**isolated("a", "b"))["deployed"], reached(double)) == ([], {"a": 2201, "b": 2202})
+
+
+@pytest.mark.parametrize("shows_destroyed", [False, True])
+def test_the_command_in_the_error_frees_the_name_of_a_destroyed_machine(run, double, shows_destroyed):
+    double.cloud.shows_destroyed = shows_destroyed
+    old = double.add_machine("a", state="Destroyed")
+    command, *arguments = (
+        re.search("`cs --post (.*?)`", run(**wish("a"))["msg"])[1].replace("=ID", f"={old['id']}").split()
+    )
+    params = dict(argument.split("=") for argument in arguments)
+    double.server.execute_as(double.cloud.users["alice-key"], "POST", params, command)
+    assert run(**wish("a"))["deployed"] == ["a"]
+
+
+@pytest.mark.parametrize(("kind", "most"), [(VOLUMES, 3), (STORAGE, 40)])
+def test_only_the_root_disk_of_a_destroyed_machine_counts_against_the_limits(run, double, kind, most):
+    set_limit(double.cloud, "alice", kind, most)
+    wanted = {"cluster": "blue", "machines": [machine("a", root_disk=10, disk_offering="Twenty")]}
+    for _round in range(2):
+        assert run(**wanted)["deployed"] == run(cluster="blue", state="absent")["destroyed"] == ["a"]
+    assert [disk["state"] for disk in double.cloud.rows["volume"]] == ["Ready", "Destroy"] * 2
+    assert "reached a resource limit" in run(**wanted)["msg"]
