@@ -17,7 +17,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._clouds.provider im
 from ansible_collections.aurora.cluster.plugins.module_utils._clouds.wishes import CLUSTER_TAG, ROLE_TAG
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
 
-# The facts that a machine gets anew before its first start.
+# The facts that can still change before the first start of a machine.
 SIZE = ("offering", "cpus", "memory")
 
 

@@ -106,7 +106,7 @@ def test_a_failed_deployment_leaves_the_others_and_the_second_run_finishes(run, 
     assert first["failed"]
     assert "b: " in first["msg"]
     assert "No suitable host" in first["failed_parts"]["b"]
-    # A new machine in the state Error goes at once.
+    # A new machine in the state Error goes immediately.
     assert (first["deployed"], first["destroyed"], names(double)) == (["a", "c"], [], ["a", "c"])
     kept = double.machine("a")["id"]
 
