@@ -248,3 +248,19 @@ def test_own_directories_go_with_their_last_file(tmp_path, left):
         (directory / "mine.yml").touch()
     run(files, state="absent")
     assert sorted(path.name for path in (tmp_path / "etc").rglob("*")) == left
+
+
+@pytest.mark.parametrize(
+    ("before", "file"),
+    [
+        ("PORT=1\nSHOP_TOKEN=hush\n", {"mode": "0640", "form": "environment"}),
+        ("PORT=1\nssl.keyStore.password=hush\n", {"mode": "0644", "form": "properties"}),
+        ("stats auth ann:hush\n", {"mode": "0644"}),
+    ],
+)
+def test_the_last_secret_is_not_shown_when_it_is_removed(tmp_path, before, file):
+    path = tmp_path / "settings"
+    path.write_text(before)
+    path.chmod(0o640)
+    said = json.dumps(run({str(path): {"content": "PORT=2\n", **file, **ME}})["diff"])
+    assert ("hush" in said, "PORT=2" in said) == (False, "form" in file)
