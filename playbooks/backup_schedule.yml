@@ -18,7 +18,8 @@
     __name: aurora-cluster-backup-{{ groups | aurora.cluster.cluster_name(hostvars) }}
     __directory: "{{ lookup('ansible.builtin.env', 'PWD') }}"
     __variables: "{{ {'backup_directory': 'backup_directory' | aurora.cluster._read | expanduser | realpath}
-      | combine({'backup_keep': __keep} if __keep else {}) }}"
+      | combine({'backup_keep': __keep} if __keep else {}, __pause) }}"
+    __pause: "{{ {'backup_pause_timeout': 'backup_pause_timeout' | aurora.cluster._read} if backup_pause_timeout is defined else {} }}"
     __keep: "{{ 'backup_keep' | aurora.cluster._read }}"
     __command: "{{ __words | flatten }}"
     __words:

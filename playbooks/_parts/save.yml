@@ -19,6 +19,7 @@
       ansible.builtin.set_fact:
         __aurora_cluster_backup: "{{ __directory }}/{{ __name }}-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}"
         __aurora_cluster_keep: "{{ 'backup_keep' | aurora.cluster._read }}"
+        __aurora_cluster_longest_pause: "{{ 'backup_pause_timeout' | aurora.cluster._read }}"
       run_once: true
 
     - name: Validate backup_keep

@@ -11,6 +11,7 @@ short_description: A generated password for a job, kept with the secrets of the 
 description:
   - Reads a password from C(aurora_cluster_secrets_directory). A missing password is created once and then kept, in check mode too.
   - Unlike P(ansible.builtin.password#lookup), it follows C(aurora_cluster_secrets_encrypted). So each clone of the inventory has the same password.
+  - A generated password replaces a deployed secret or login only if C(aurora_cluster_replace_passwords) names its file.
 options:
   _terms:
     description: The names of the files, of letters, digits, C(-) and C(_). The names of the cluster's own passwords are refused.
@@ -34,24 +35,24 @@ _raw:
   elements: str
 """
 
-import re
 from typing import Any
 
 from ansible.errors import AnsibleError, AnsibleUndefinedVariable
+from ansible_collections.aurora.cluster.plugins.module_utils._generated_passwords import generate_password
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Lookup
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import is_first_time, warn
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security import vault
-from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import PASSWORDS, Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import PASSWORD_NAME, PASSWORDS, Secrets
 
 
 def read_password(store: Secrets, name: str) -> str:
-    if not re.fullmatch(r"[\w-]+", name, re.ASCII):
+    if not PASSWORD_NAME.fullmatch(name):
         raise ValueError("its name may contain only letters, digits, - and _")
     if name.lower() in PASSWORDS:
         raise ValueError("the cluster has a password of that name. Choose another name")
     store.review_vault()
-    password, path = store.password(name), store.path(name)
+    password, path = store.password(name, generate_password), store.path(name)
     is_plain = not vault.is_encrypted(store.read_raw(name) or b"")
     if is_plain and store.find_vault_password() and is_first_time(f"plain {path}"):
         warn(

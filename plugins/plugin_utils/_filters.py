@@ -19,7 +19,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing import (
     routes,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Filters
-from ansible_collections.aurora.cluster.plugins.plugin_utils._hosts import entries, here
+from ansible_collections.aurora.cluster.plugins.plugin_utils._hosts import entries, here, own_block
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import (
     drain_settings,
     endpoints,
@@ -151,6 +151,7 @@ class FilterModule(Filters):
             "_monitored_on": monitored.monitored_on,
             "allows": networks.allows,
             "_hosts_files_to_write": hosts_of_plays.hosts_files_to_write,
+            "_own_block": own_block.find_own_block,
             "_firewalls_to_update": hosts_of_plays.list_firewalls_to_update,
             "_hosts_left_out": hosts_of_plays.hosts_left_out,
             "_untold": hosts_files.list_untold,
@@ -192,6 +193,7 @@ class FilterModule(Filters):
             "_choose_secrets": deployed_secrets.choose_directory,
             "_compare_secrets": deployed_secrets.compare_secrets,
             "_describe_login": deployed_secrets.describe_login,
+            "_former_passwords": deployed_secrets.describe_former,
             "_secret_witnesses": deployed_secrets.list_witnesses,
             "machine_problems": machine_problems.machine_problems,
             "_build_machine_problems": machine_problems.find_build_machine_problems,

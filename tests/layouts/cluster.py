@@ -4,7 +4,7 @@
 from __future__ import annotations
 
 import re
-from subprocess import CompletedProcess
+from subprocess import DEVNULL, CompletedProcess, check_output
 
 from layouts import inventories
 from layouts.inventories import Layout
@@ -63,3 +63,8 @@ class Cluster:
         return self.machines.play(
             self.inventory, f"aurora.cluster.{playbook}", *arguments.split(), *options, **self.environment
         )
+
+    def run_command(self, host: str, command: str) -> str:
+        """Run a command on a machine, and return its output."""
+        ssh = [str(self.machines.directory / "stand_in.py"), "-o", "User=root", self.addresses[host], command]
+        return check_output(ssh, env=self.machines.make_environment(), stdin=DEVNULL, text=True)

@@ -45,8 +45,8 @@ def use_second_directory(cluster, generated=False):
     return "-e", f"aurora_cluster_secrets_directory={cluster.home}/second"
 
 
-def check_refusal(done):
-    assert REFUSAL in " ".join(done.stdout.split()), done.stdout[-3000:] + done.stderr
+def check_refusal(done, words=REFUSAL):
+    assert words in " ".join(done.stdout.split()), done.stdout[-3000:] + done.stderr
     assert (done.returncode != 0, re.findall(r"changed=[1-9]", done.stdout), crashes(done.stdout)) == (True, [], [])
 
 
@@ -115,3 +115,68 @@ def test_after_rotate_the_old_secrets_are_refused(deployed):
     again = deployed.play("site", Run())
     assert (again.returncode, re.findall(r"changed=[1-9]", again.stdout)) == (0, []), again.stdout
     check_refusal(deployed.play("devtools", Run(), *use_second_directory(deployed)))
+
+
+SHOP = {"uid": 2001, "secrets": {"database": "{{ lookup('aurora.cluster.password', 'shop-database') }}"}}
+DATABASE = "/etc/aurora-cluster/job-roles/secrets/shop/database"
+REPLACE = "aurora_cluster_replace_passwords=shop-database"
+
+
+def check_success(done):
+    assert done.returncode == 0, done.stdout[-3000:] + done.stderr
+
+
+def play_agent(cluster, *options):
+    """Apply the agent's role in a user's play, whose own variables declare the shop."""
+    play = {"hosts": "two", "gather_facts": False, "roles": ["aurora.cluster.mesos_slave"]}
+    (cluster.home / "own.yml").write_text(
+        yaml.safe_dump([{**play, "vars": {"aurora_cluster_job_roles": {"shop": SHOP}}}])
+    )
+    return cluster.machines.play(cluster.inventory, cluster.home / "own.yml", *options)
+
+
+@pytest.fixture
+def with_shop(deployed):
+    """Deploy a job's password that the second controller lacks, and return the options that declare it."""
+    shutil.copytree(deployed.home / ".secrets", deployed.home / "second", ignore=shutil.ignore_patterns("shop-*"))
+    (deployed.home / "shop.yml").write_text(yaml.safe_dump({"aurora_cluster_job_roles": {"shop": SHOP}}))
+    check_success(play_agent(deployed))
+    return "-e", f"@{deployed.home}/shop.yml"
+
+
+def test_an_older_copy_changes_no_deployed_password(deployed, with_shop):
+    def read_passwords():
+        listing = "find /etc/aurora-cluster -type f -exec md5sum {} + | sort"
+        return [deployed.run_command(host, listing) for host in deployed.addresses]
+
+    second = use_second_directory(deployed)
+    before = read_passwords()
+    check_refusal(deployed.play("site", Run(), *with_shop, *second), f"would replace the secret {DATABASE} on two.")
+    assert (deployed.home / "second/shop-database").exists()  # so the next run finds no file missing
+    check_refusal(play_agent(deployed, *second), REPLACE)
+    assert read_passwords() == before
+
+    shutil.copy(deployed.home / ".secrets/shop-database", deployed.home / "second")
+    check_success(deployed.play("rotate", Run(), *with_shop))
+    rotated = read_passwords()
+    check_refusal(deployed.play("rotate", Run(), *with_shop, *second), "has retired the passwords in")
+    assert read_passwords() == rotated != before
+    assert deployed.run_command("two", f"cat {DATABASE}") == (deployed.home / ".secrets/shop-database").read_text()
+
+
+@pytest.mark.operation
+def test_passwords_change_on_purpose_and_after_a_loss(deployed, with_shop):
+    file = deployed.home / ".secrets/shop-database"
+    file.unlink()
+    check_success(deployed.play("site", Run(), *with_shop, "-e", REPLACE))
+    assert deployed.run_command("two", f"cat {DATABASE}") == file.read_text()
+    file.write_text("edited\n")
+    check_success(play_agent(deployed))
+    assert deployed.run_command("two", f"cat {DATABASE}") == "edited"
+
+    shutil.rmtree(file.parent)
+    file.parent.mkdir()
+    for name, path in {"executors": "/etc/aurora-cluster/mesos-agent-executors", file.name: DATABASE}.items():
+        file.with_name(name).write_text(deployed.run_command("two", f"cat {path}"))
+    check_success(deployed.play("rotate", Run(), *with_shop, "-e", "rotate_over_tasks=true"))
+    assert deployed.run_command("two", f"cat {DATABASE}") == "edited"

@@ -297,8 +297,8 @@ def _label(name: bytes) -> bytes:
 def _former(block: Block) -> str:
     """How another block goes that this cluster left behind when it was given a new name."""
     return (
-        f"If this cluster was previously named {block.name!r}, remove the old block without touching the firewall: "
-        f"ansible-playbook aurora.cluster.hosts_absent -e hosts_block={block.name} -e firewall_enabled=false"
+        f"If this cluster was previously named {block.name!r}, remove the old block: "
+        f"ansible-playbook aurora.cluster.hosts_absent -e hosts_block={block.name}"
     )
 
 

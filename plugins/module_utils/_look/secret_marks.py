@@ -6,12 +6,15 @@ from __future__ import annotations
 
 import contextlib
 import glob
+import json
 import os
 import re
 import ssl
 from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES
+from ansible_collections.aurora.cluster.plugins.module_utils._generated_passwords import identify_generated
+from ansible_collections.aurora.cluster.plugins.module_utils._job_roles import LOGINS, SECRETS
 from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import CREDENTIALS
 from ansible_collections.aurora.cluster.plugins.module_utils._ownership import read_text
 
@@ -20,6 +23,9 @@ SETTINGS = {
     name: f"/etc/default/{COMPONENTS[name].units[0].rpartition('.')[0]}-cluster" for name in (*ENSEMBLES, "mesos_slave")
 }
 BALANCER_CERTIFICATES = "/etc/aurora-cluster/cluster-balancer-*.pem"
+SCHEDULER_LOGINS = "/etc/aurora-cluster/aurora-scheduler-shiro.ini"
+# Names each set of passwords that playbooks/rotate.yml has begun to replace.
+FORMER = "/etc/aurora-cluster/former-passwords"
 
 
 def find_issuer(text: str) -> str:
@@ -31,8 +37,32 @@ def find_issuer(text: str) -> str:
     return ""
 
 
+def name_secret(role: str, secret: str) -> str:
+    return f"the secret {SECRETS}/{role}/{secret}"
+
+
+def name_login(login: str) -> str:
+    return f"the password of the login {login}"
+
+
+def _identify_team_passwords() -> dict[str, list[str]]:
+    """Return each deployed secret of a job and each login, with the digests of the generated passwords in it."""
+    users = read_text(SCHEDULER_LOGINS).partition("\n[roles]")[0]
+    values = {name_login(login): line for login, line in re.findall(r"^(\S+) = (.*)", users, re.MULTILINE)}
+    with contextlib.suppress(ValueError, KeyError, TypeError):  # a run repairs a damaged file
+        for member in json.loads(read_text(LOGINS))["credentials"]:
+            values.setdefault(name_login(member["principal"]), str(member["secret"]))
+    for directory, _others, names in os.walk(SECRETS):
+        for name in names:
+            values[name_secret(os.path.basename(directory), name)] = read_text(f"{directory}/{name}")
+    return {place: identify_generated(value) for place, value in values.items()}
+
+
 def read_marks() -> dict[str, Any]:
-    """Return `has_secrets`, `marks`, component -> its mark, and `issuers`, a balancer's certificate -> the generated authority that signed it."""
+    """Return `has_secrets`, `marks`, component -> its mark, and `issuers`, a balancer's certificate -> the generated authority that signed it.
+
+    `teams` has the secrets of jobs and the logins, and `former` has the names in FORMER.
+    """
     marks = {}
     for component, path in SETTINGS.items():
         if mark := re.search(r"^# Security: (.*?)\s*$", read_text(path), re.MULTILINE):
@@ -42,4 +72,6 @@ def read_marks() -> dict[str, Any]:
         "has_secrets": os.path.exists(CREDENTIALS),
         "marks": marks,
         "issuers": {path: name for path, name in issuers.items() if name},
+        "teams": _identify_team_passwords(),
+        "former": read_text(FORMER).split(),
     }

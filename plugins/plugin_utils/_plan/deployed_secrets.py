@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Check that the controller has the secrets with which the cluster was deployed. Nothing is generated here.
+"""Check that the controller has the secrets with which the cluster was deployed. None of the cluster's own secrets is generated here.
 
 The ensembles are the witnesses, whatever --limit says. A new machine knows no secrets, and any other machine may have wrong secrets that a run must repair.
+For the teams' passwords, each agent and scheduler that has answered counts.
 """
 
 from __future__ import annotations
@@ -16,11 +17,11 @@ from typing import Any
 from ansible import constants
 from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
-from ansible_collections.aurora.cluster.plugins.module_utils._look.secret_marks import find_issuer
+from ansible_collections.aurora.cluster.plugins.module_utils._look.secret_marks import FORMER, find_issuer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.balancer import AUTHORITY, CERTIFICATES
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.core_version import core_problem
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure, team_passwords
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import warn
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security import vault
@@ -28,7 +29,8 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets i
 
 Groups = Mapping[str, list[str]]
 AGENTS = ("mesos_slave",)
-MOST_AGENTS = 3  # to ask, in an inventory without ensembles
+WITH_TEAMS = (*AGENTS, "aurora_scheduler")
+MOST_AGENTS = 3  # to ask, in an inventory without ensembles, or for the teams' passwords
 COPY = "Copy the cluster's secrets directory there from the computer that deployed the cluster, or set the variable to your copy (docs/own-playbooks.md)"
 
 
@@ -50,6 +52,23 @@ class Witnesses:
         """Return the balancers that get a certificate from the authority, which also works in a cluster that is not secured."""
         balancers = self.list_members(["cluster_balancer"])
         return [host for host in balancers if AUTHORITY in read(self.hostvars[host], CERTIFICATES).values()]
+
+    def choose_team_variables(self, only_for: str, own: Mapping[str, Any] | None) -> Mapping[str, Any]:
+        """Return the variables that declare the teams. Preflight requires the same on all machines, but a user's play may have its own."""
+        members = self.list_members(WITH_TEAMS)
+        if only_for:
+            return (own or {}) if only_for in members else {}
+        return self.hostvars[members[0]] if members and members[0] in self.hostvars else {}
+
+    def list_team_witnesses(self, only_for: str) -> list[str]:
+        """Return the machines that are asked for the teams' passwords, so that a new agent gets no other passwords than the rest."""
+        hosts = self.list_members(AGENTS)[:MOST_AGENTS] + self.list_members(["aurora_scheduler"])[:1]
+        return [*dict.fromkeys([only_for, *hosts])] if only_for else hosts
+
+    def list_former(self) -> set[str]:
+        """Return the sets of passwords that a rotation has begun to replace."""
+        hosts = self.groups.get("aurora_cluster", [])
+        return {identity for host in hosts for identity in self.get_answer(host).get("former", [])}
 
     def get_answer(self, host: str) -> Mapping[str, Any]:
         answer = self.asked.get(host) or self.hostvars[host].get("_common_machine") or {}
@@ -88,17 +107,19 @@ def choose_directory(directory: str, only_looks: bool) -> str:
     return directory
 
 
-def list_witnesses(hostvars: Any, groups: Groups, source: Mapping[str, Any]) -> list[str]:
+def list_witnesses(
+    hostvars: Any, groups: Groups, source: Mapping[str, Any], only_for: str = "", own: Mapping[str, Any] | None = None
+) -> list[str]:
     """The filter _secret_witnesses: return the machines that have yet to be asked. source is _common_secrets_source."""
     # In a user's own playbook, no preflight comes before a role's first change, and this is each role's first filter.
     if too_old := core_problem():
         raise AnsibleError(too_old)
-    if source["replacing"]:
-        return []
     known = Witnesses(hostvars, groups)
     hosts = [] if source["level"] == "tls" else known.list_signed_balancers()
     if source["level"] != "none" and not known.find_marks(ENSEMBLES):
         hosts += known.list_candidates()
+    if team_passwords.find_wanted(known.choose_team_variables(only_for, own)):
+        hosts += known.list_team_witnesses(only_for)
     return [host for host in dict.fromkeys(hosts) if not known.get_answer(host)]
 
 
@@ -138,28 +159,70 @@ def _compare_issuers(store: Secrets, known: Witnesses) -> str:
     return ""
 
 
-def compare_secrets(
-    hostvars: Any, groups: Groups, source: Mapping[str, Any], asked: Iterable[Any] = (), only_for: str = ""
-) -> str:
-    """The filter _compare_secrets: return why this controller must not change the cluster, or "".
-
-    asked: the witnesses' results.
-    only_for: the task's machine, if each machine runs the check. Then only this machine and the witnesses are compared.
-    """
-    if source["replacing"]:
+def _compare_retired(store: Secrets, known: Witnesses) -> str:
+    """While a member still has a former set, its rotation has not finished, and the user may go back."""
+    retired = known.list_former() - {mark.secrets for _host, mark in known.choose_marks("")}
+    if not retired or store.missing() or store.identity() not in retired:
         return ""
-    known, store = Witnesses(hostvars, groups, asked), Secrets(source["directory"], source["given"])
-    marks = [] if source["level"] == "none" else known.choose_marks(only_for)
-    if not marks and (silent := [host for host in known.asked if not known.get_answer(host)]):
+    return (
+        f"An earlier run of aurora.cluster.rotate has retired the passwords in {store.directory} (aurora_cluster_secrets_directory) "
+        "and aurora_cluster_secrets. Get the newest copy from the computer that ran it. "
+        "If that copy is lost, move the retired passwords away, except the file executors, and run aurora.cluster.rotate again."
+    )
+
+
+def describe_former(hostvars: Any, groups: Groups, asked: Iterable[Any] = ()) -> dict[str, dict[str, str]]:
+    """The filter _former_passwords: return the file that records the deployed and all earlier sets of passwords."""
+    known = Witnesses(hostvars, groups, asked)
+    identities = known.list_former() | {mark.secrets for _host, mark in known.choose_marks("")}
+    return {FORMER: {"content": "\n".join(sorted(identities)) + "\n", "owner": "root", "group": "root", "mode": "0600"}}
+
+
+def _compare_cluster(store: Secrets, known: Witnesses, level: str, only_for: str) -> str:
+    marks = [] if level == "none" else known.choose_marks(only_for)
+    silent = [] if marks else [host for host in known.asked if not known.get_answer(host)]
+    needed = known.list_members(["cluster_balancer"]) + ([] if level == "none" else known.list_candidates())
+    if silent := [host for host in silent if host in needed]:
         doubt = (
             f"Cannot check that this controller has the cluster's secrets, because {join_names(silent)} did not answer."
         )
         if holders := known.list_holders():
             return f"{doubt} The run could replace the secrets on {join_names(holders)}. Run the command again when a member of an ensemble answers."
         warn(doubt)
+    problem = _compare_marks(store, marks)
+    return problem if problem or any(mark.authority for _host, mark in marks) else _compare_issuers(store, known)
+
+
+def _compare_teams(store: Secrets, known: Witnesses, only_for: str, own: Mapping[str, Any] | None) -> str:
+    variables = known.choose_team_variables(only_for, own)
+    if not (wanted := team_passwords.find_wanted(variables)):
+        return ""
+    hosts = known.list_team_witnesses(only_for) if only_for else known.list_members(WITH_TEAMS)
+    deployed = {host: known.get_answer(host).get("teams", {}) for host in hosts}
+    return team_passwords.compare_passwords(store, wanted, deployed, variables)
+
+
+def compare_secrets(
+    hostvars: Any,
+    groups: Groups,
+    source: Mapping[str, Any],
+    asked: Iterable[Any] = (),
+    only_for: str = "",
+    own: Mapping[str, Any] | None = None,
+) -> str:
+    """The filter _compare_secrets: return why this controller must not change the cluster, or "".
+
+    asked: the witnesses' results.
+    only_for: the task's machine, if each machine runs the check. Then only this machine and the witnesses are compared.
+    own: that machine's variables for the teams, as its task sees them.
+    """
+    known, store = Witnesses(hostvars, groups, asked), Secrets(source["directory"], source["given"])
     try:
-        problem = _compare_marks(store, marks)
-        return problem if problem or any(mark.authority for _host, mark in marks) else _compare_issuers(store, known)
+        if source["replacing"]:
+            problem = _compare_retired(store, known)
+        else:
+            problem = _compare_cluster(store, known, source["level"], only_for)
+        return problem or _compare_teams(store, known, only_for, own)
     except (OSError, ValueError) as error:
         return f"Cannot read the secrets in {store.directory} (aurora_cluster_secrets_directory): {error}."
 

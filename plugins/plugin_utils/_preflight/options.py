@@ -17,6 +17,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.run impo
 USERS = {
     "backup_directory": ("backup_schedule", "_parts/save", "_parts/state"),
     "backup_keep": ("backup_schedule", "_parts/save"),
+    "backup_pause_timeout": ("backup_schedule", "_parts/save"),
     "backup_schedule": ("backup_schedule",),
     "import_timeout": ("import_jobs", "replace_scheduler"),
     "machines": ("drain", "undrain", "remove"),

@@ -115,6 +115,17 @@ def read_without_facts(hostvars: Any, host: str, facts: Collection[str]) -> dict
     return manager.get_vars(host=inventory.get_host(host), include_hostvars=False)
 
 
+def hide_extra_variable(hostvars: Any, name: str) -> Any:
+    """Return hostvars as if -e had not set this variable."""
+    try:
+        view, manager = copy.copy(hostvars), copy.copy(hostvars._variable_manager)
+        manager._extra_vars = {key: value for key, value in manager._extra_vars.items() if key != name}
+    except AttributeError:
+        raise _make_error(f"read the inventory's value of {name}") from None
+    view._variable_manager = manager
+    return view
+
+
 def find_playbook_path(name: str) -> str | None:
     """Return the file of a playbook that the command line names, or None if that is unknown."""
     if find_playbook is None:

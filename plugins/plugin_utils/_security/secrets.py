@@ -17,7 +17,7 @@ import re
 import secrets
 import ssl
 import tempfile
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
 from ansible import constants
@@ -48,6 +48,7 @@ PASSWORDS = (
 # Each goes into files of several forms and into a URL, and these need no quotes in any of them. Shiro passes over = at the beginning.
 PLAIN = re.compile(r"(?!=)[\w.~+=-]+", re.ASCII)
 PLAIN_IS = "ASCII letters, digits and . _ ~ + = - (no leading =)"
+PASSWORD_NAME = re.compile(r"[\w-]+", re.ASCII)  # of a file that the lookup aurora.cluster.password reads
 AUTHORITY_NAME = "aurora.cluster CA"
 AUTHORITY_DAYS, HOST_DAYS = 3650, 730
 # A run replaces a certificate this many days before its end: a user's certificate, and a generated certificate.
@@ -70,6 +71,12 @@ class Secrets:
     def path(self, name: str) -> str:
         return os.path.join(self.directory, name)
 
+    def list_names(self) -> list[str]:
+        """Return the files that may be in use."""
+        names = sorted(os.listdir(self.directory)) if os.path.isdir(self.directory) else []
+        current = [name for name in names if not name.startswith(".") and not name.endswith(".old")]
+        return [name for name in current if os.path.isfile(self.path(name))]
+
     def read_raw(self, name: str) -> bytes | None:
         try:
             with open(self.path(name), "rb") as stream:
@@ -86,11 +93,17 @@ class Secrets:
 
         An encrypted directory stays so without the setting, because git would commit a tracked file that has become plain.
         """
-        for name in (*PASSWORDS, "ca.key"):
+        if sample := next(self._read_encrypted((*PASSWORDS, "ca.key")), None):
+            return vault.choose_password([sample])
+        if self.encrypt or vault.HEADING in self._read_rules():
+            return vault.choose_password(self._read_encrypted(self.list_names()))
+        return None
+
+    def _read_encrypted(self, names: Iterable[str]) -> Iterator[tuple[str, bytes]]:
+        for name in names:
             with contextlib.suppress(OSError):  # data() reports that, if the file is needed
                 if vault.is_encrypted(raw := self.read_raw(name) or b""):
-                    return vault.choose_password((name, raw))
-        return vault.choose_password(None) if self.encrypt or vault.HEADING in self._read_rules() else None
+                    yield name, raw
 
     def _read_rules(self) -> str:
         with contextlib.suppress(OSError):
@@ -100,9 +113,7 @@ class Secrets:
     def _survey_files(self) -> tuple[str, list[str]]:
         """Return the .gitignore that fits the files, and the secrets that it hides because they are plain."""
         shared, plain = [], []
-        for name in sorted(os.listdir(self.directory)):
-            if name.startswith(".") or name.endswith(".old") or not os.path.isfile(self.path(name)):
-                continue
+        for name in self.list_names():
             if vault.may_be_shared(self.read_raw(name) or b""):
                 shared.append(name)
             elif name in PASSWORDS or name.endswith((".key", ".crt")):  # other files' readers may know no vault
@@ -173,9 +184,9 @@ class Secrets:
                     self._write(name, found)
         return found
 
-    def password(self, name: str) -> str:
+    def password(self, name: str, generate: Callable[[], str] = lambda: secrets.token_hex(16)) -> str:
         """Return the password of that name; ValueError for one that a user gave and that cannot be used."""
-        password = str(self.given.get(name) or self._kept(name, lambda: secrets.token_hex(16)).strip())
+        password = str(self.given.get(name) or self._kept(name, generate).strip())
         if not PLAIN.fullmatch(password):
             raise ValueError(f"the {name} password may contain only {PLAIN_IS}")
         return password

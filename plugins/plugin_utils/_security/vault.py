@@ -11,7 +11,7 @@ from typing import Any
 
 from ansible import constants
 from ansible.errors import AnsibleError
-from ansible.parsing.vault import VaultLib
+from ansible.parsing.vault import VaultLib, parse_vaulttext_envelope
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import list_vault_passwords
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security.certificates import text_of
 
@@ -51,11 +51,19 @@ def decrypt(name: str, data: bytes) -> bytes:
     return _open_vault(name, data, list_vault_passwords())[0] if is_encrypted(data) else data
 
 
-def choose_password(sample: tuple[str, bytes] | None) -> tuple[str, Any]:
-    """Return vault id and secret for new files. sample: name and content of an encrypted file, whose password they get."""
+def choose_password(samples: Iterable[tuple[str, bytes]]) -> tuple[str, Any]:
+    """Return vault id and secret for new files. They get both from the first sample that opens: name and content of an encrypted file."""
     passwords = list_vault_passwords()
-    if sample:
-        return _open_vault(*sample, passwords)[1:]
+    errors = []
+    for name, data in samples:
+        try:
+            secret = _open_vault(name, data, passwords)[2]
+        except ValueError as error:
+            errors.append(error)
+        else:  # the run may know the password under another id
+            return parse_vaulttext_envelope(_trim(data))[3], secret
+    if errors:
+        raise errors[0]
     if not passwords:
         raise ValueError(f"new secrets must be encrypted ({SETTING}, or the directory's .gitignore): {REMEDY}")
     named = constants.DEFAULT_VAULT_ENCRYPT_IDENTITY

@@ -13,7 +13,7 @@
           (
             limit=0 # none
             if systemctl is-active --quiet "$unit"; then
-              limit=5
+              limit=$longest_pause
               trap 'systemctl kill --signal=SIGCONT "$unit"' EXIT
               trap 'exit 1' HUP INT PIPE TERM # else it would stand still for good when the connection breaks now
               systemctl kill --signal=SIGSTOP "$unit"
@@ -22,7 +22,8 @@
             for directory in {{ _common_seen.directories | map('quote') | join(' ') }}; do
               timeout "$limit" tar --create --sparse --file="$packed/$index.tar" --directory="$directory" --exclude='./replaced-*' --exclude=./myid . || {
                 [ "$?" -ne 124 ] || # by timeout
-                  echo "$directory could not be copied within 5 s, the longest that $unit may be paused. Back it up with a disk snapshot instead." >&2
+                  echo "$directory could not be copied within $limit s, the longest that $unit may be paused." \
+                    "Raise backup_pause_timeout, or take a disk snapshot. A longer pause can cause an election." >&2
                 exit 1
               }
               index=$((index + 1))
@@ -31,6 +32,7 @@
           gzip "$packed"/*.tar
       environment:
         packed: /root/.aurora-cluster-{{ _common_component }} # where nobody else reads
+        longest_pause: "{{ __aurora_cluster_longest_pause | default(5) }}" # only a backup copies from a daemon that runs
         unit: "{{ _common_seen.daemons | first }}"
       changed_when: false # nothing of it stays
 

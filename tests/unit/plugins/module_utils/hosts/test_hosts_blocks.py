@@ -158,8 +158,8 @@ def test_the_block_of_a_cluster_that_has_a_new_name_is_told_with_what_removes_it
     assert told.startswith(
         "the block '# {mark} aurora.cluster hosts: red' on lines 1-3 has the same entries as this cluster's block"
     )
-    assert "aurora.cluster.hosts_absent -e hosts_block=red -e firewall_enabled=false" in told
-    with pytest.raises(HostsError, match="hosts_absent -e hosts_block=red -e firewall_enabled=false"):
+    assert "aurora.cluster.hosts_absent -e hosts_block=red" in told
+    with pytest.raises(HostsError, match="hosts_absent -e hosts_block=red"):
         content(RED_BEGIN + b"10.7.7.7\talpha\n" + RED_END)
 
 

@@ -121,3 +121,19 @@ def test_the_check_of_one_agent_reads_only_itself_and_the_witnesses(store, diffe
     assert compare_secrets(hostvars, groups, describe(store), only_for="agent7") == ""
     hostvars[differing] = answer(mesos_slave=OTHER)
     assert f"deployed on {differing}: " in compare_secrets(hostvars, groups, describe(store), only_for="agent7")
+
+
+def test_rotate_refuses_a_whole_set_once_no_member_has_it(store):
+    def compare(mark, **more):
+        hostvars = {"zk1": answer(zookeeper=OTHER), "zk2": answer(zookeeper=mark), "agent": answer()}
+        hostvars["agent"]["_common_machine"]["deployed_with"]["former"] = [retired]
+        groups = {**GROUPS, "aurora_cluster": [*hostvars]}
+        record = deployed_secrets.describe_former(hostvars, groups)[secret_marks.FORMER]
+        assert record["content"].split() == ["00000000", retired]
+        return compare_secrets(hostvars, groups, describe(store, replacing=True, **more))
+
+    retired = store.identity()
+    assert "has retired the passwords" in compare(OTHER)
+    assert (compare(make_mark(store)), compare(OTHER, given={"operator": "edited"})) == ("", "")
+    os.unlink(store.path("agent"))
+    assert (compare(OTHER), store.missing()) == ("", ["agent"])

@@ -119,3 +119,15 @@ def test_the_login_names_the_place_of_the_password(begin, place):
     assert describe_login({"one": variables}, "one").endswith(f"ansible-vault view {place}/operator")
     variables["aurora_cluster_secrets"] = {"operator": "given"}
     assert describe_login({"one": variables}, "one").endswith("in aurora_cluster_secrets.operator.")
+
+
+def test_the_passwords_of_jobs_are_neighbours_too(begin, place):
+    place.mkdir()
+    (place / "a-note").write_bytes(VAULT.encrypt("a", VaultSecret(b"of somebody else")))
+    (place / "database").write_bytes(VAULT.encrypt("a", vault_id="prod"))
+    assert begin(encrypt=False).find_vault_password() is None
+    with pytest.raises(ValueError, match="cannot decrypt"):
+        begin("wrong").password("cache")
+    made = begin("wrong", "right").password("cache")
+    assert (place / "cache").read_text().startswith("$ANSIBLE_VAULT;1.2;AES256;prod\n")
+    assert VAULT.decrypt((place / "cache").read_bytes()).decode() == made
