@@ -19,7 +19,9 @@
     __directory: "{{ lookup('ansible.builtin.env', 'PWD') }}"
     __variables: "{{ {'backup_directory': 'backup_directory' | aurora.cluster._read | expanduser | realpath}
       | combine({'backup_keep': __keep} if __keep else {}, __pause) }}"
-    __pause: "{{ {'backup_pause_timeout': 'backup_pause_timeout' | aurora.cluster._read} if backup_pause_timeout is defined else {} }}"
+    # The default stays out of the command, where it would override a later value in the inventory.
+    __pause: "{{ {'backup_pause_timeout': __seconds} if __seconds != 5 else {} }}"
+    __seconds: "{{ 'backup_pause_timeout' | aurora.cluster._read }}"
     __keep: "{{ 'backup_keep' | aurora.cluster._read }}"
     __command: "{{ __words | flatten }}"
     __words:

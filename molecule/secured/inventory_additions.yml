@@ -2,7 +2,6 @@
 # What is added to the README's inventory. As on that page, 192.0.2 stands for the machines' network.
 all:
   vars:
-    aurora_scheduler_tls_port: 8443
     firewall_enabled: true
     firewall_admin_cidrs: [192.0.2.1] # this computer
     firewall_team_cidrs: [192.0.2.98] # the computer in tests/test_team.py

@@ -5,7 +5,10 @@
   ansible.builtin.include_role:
     name: aurora.cluster._common
     tasks_from: check_secrets
-  when: _common_witnesses is undefined
+  # An earlier play's check has not seen the teams that this play's variables declare.
+  when: _common_witnesses is undefined or (_common_role in ['mesos_slave', 'aurora_scheduler'] and __has_teams)
+  vars:
+    __has_teams: "{{ aurora_cluster_job_roles is defined or aurora_cluster_logins is defined }}"
 
 - name: Check the group and the variables
   aurora.cluster.role_plan: {role: "{{ _common_role }}", step: check}

@@ -12,7 +12,7 @@
     __teams:
       aurora_cluster_job_roles: "{{ aurora_cluster_job_roles | default({}) }}"
       aurora_cluster_logins: "{{ aurora_cluster_logins | default({}) }}"
-      aurora_cluster_replace_passwords: "{{ aurora_cluster_replace_passwords | default([]) }}"
+      aurora_cluster_replace_passwords: "{{ 'aurora_cluster_replace_passwords' | aurora.cluster._read }}"
   register: _common_witnesses
   become: true
   run_once: "{{ _common_check_once | default(false) }}"

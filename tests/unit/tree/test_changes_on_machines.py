@@ -38,6 +38,7 @@ TASKS = {
     "playbooks/hello_world.yml": (1, "copies only the examples that are missing, and overwrites nothing"),
     "playbooks/import_jobs.yml": (2, TEMPORARY),
     "playbooks/replace_scheduler.yml": (3, NAMED),
+    "playbooks/rotate.yml": (1, NAMED),
     "playbooks/secure.yml": (2, NAMED),
     "playbooks/_parts/tasks/admit_to_routes.yml": (
         1,
