@@ -1,5 +1,5 @@
 ---
-# The end of a turn, and all that follows a plan without work. So nothing here may start the daemon.
+# Ends a turn, and runs alone after a plan without work. So no task here may start the daemon.
 - name: Check the health of the Aurora scheduler
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/health.yml"
 
