@@ -1,5 +1,5 @@
 ---
-# Ends a turn, and runs alone after a plan without work. So no task here may start the daemon.
+# Ends a turn, and also runs after a plan without work. So no task here may start the daemon.
 - name: Check the health of the Aurora scheduler
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/health.yml"
 
