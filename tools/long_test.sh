@@ -5,7 +5,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-parts=(layouts embedded exoscale hosts partial roles sources default secured grow ha aurora shop outages fresh)
+parts=(layouts embedded exoscale hosts partial roles sources default secured grow drain ha aurora shop outages fresh)
 [ "$#" -gt 0 ] || { printf '%s\n' "${parts[@]}"; exit; }
 part=$1
 [[ " ${parts[*]} " = *" $part "* ]] || { echo "long-$part: there is no such part. The parts are: ${parts[*]}" >&2; exit 2; }

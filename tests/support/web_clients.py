@@ -39,10 +39,10 @@ def wait_for_both_instances(address: str) -> None:
 
 
 @contextlib.contextmanager
-def lose_no_request(address: str, methods: tuple[str, ...] = ("GET", "POST"), timeouts: int = 0) -> Iterator[Counter]:
-    """Clients that never pause: for each method, on one connection and on new connections. At the end, the counter has their answers.
+def send_requests(address: str, methods: tuple[str, ...] = ("GET", "POST"), pause: float = 0) -> Iterator[Counter]:
+    """Clients for each method, on one connection and on new connections. At the end, the counter has their answers.
 
-    timeouts: how many requests may get status 504.
+    pause: seconds between two requests of a client.
     """
     wait_for_both_instances(address)
     over, total = threading.Event(), Counter()
@@ -50,7 +50,7 @@ def lose_no_request(address: str, methods: tuple[str, ...] = ("GET", "POST"), ti
 
     def send(method: str, keeps: bool) -> None:
         with contextlib.closing(connect(address)) as connection:
-            while not over.is_set():
+            while not over.wait(pause):
                 answers[method, keeps][ask(connection, method)] += 1
                 if not keeps:
                     connection.close()
@@ -66,8 +66,17 @@ def lose_no_request(address: str, methods: tuple[str, ...] = ("GET", "POST"), ti
             client.join()
     total.update(sum(answers.values(), Counter()))
     print(f"{total.total()} requests: {dict(total)}")
+    assert min(counts.total() for counts in answers.values()) > 100
+
+
+@contextlib.contextmanager
+def lose_no_request(
+    address: str, methods: tuple[str, ...] = ("GET", "POST"), timeouts: int = 0, pause: float = 0
+) -> Iterator[Counter]:
+    """Send requests, and check their answers. timeouts: how many requests may get status 504."""
+    with send_requests(address, methods, pause) as total:
+        yield total
     failed = [text for text in total.elements() if text.startswith("failed")]
     assert len(failed) <= timeouts, total
     assert all(": 504 " in text for text in failed), total
-    assert min(counts.total() for counts in answers.values()) > 100
     wait_for_both_instances(address)

@@ -1,0 +1,3 @@
+---
+- name: The whole cluster
+  ansible.builtin.import_playbook: aurora.cluster.site
