@@ -11,6 +11,7 @@ DIVERGED = "the ZooKeeper servers have different data"
 UNCOMPARED = "The ZooKeeper servers were never at the same transaction, so their data was not compared. Run again when the clients write less."
 PATIENCE = 3  # seconds to wait for a moment between the clients' writes
 PAUSE = 0.02
+LASTING = 1  # seconds for which the same difference must show
 
 
 def _select_serving(answers: dict[str, dict]) -> dict[str, dict]:
@@ -31,20 +32,30 @@ def _compare_once(answers: dict[str, dict]) -> str | None:
     return "" if len(alike) == len(versions) else None
 
 
+def _list_surpluses(answers: dict[str, dict]) -> tuple[int, ...]:
+    """Return how many znodes each server has more than the smallest. Clients change the counts, but not a real difference."""
+    counts = [said["nodes"] for said in answers.values()]
+    return tuple(count - min(counts) for count in counts)
+
+
 def find_divergence(answers: dict[str, dict], ask: Callable[[str], dict], known: str | None = "") -> str | None:
     """Return how the servers that serve differ, "" if they agree, or None if the writes did not pause.
 
     known: an earlier result. A difference holds until the servers are seen to agree.
-    A server reads its zxid and its count one after the other, so a write can fake a difference. A difference must therefore show three times.
+    A server reads its zxid and its count one after the other, so a write can fake a difference. The same difference must therefore last.
     """
-    deadline, differences = time.monotonic() + PATIENCE, 0
+    deadline = time.monotonic() + PATIENCE
+    sightings: dict[tuple[int, ...], list[float]] = {}
     serving = _select_serving(answers)
     while (result := _compare_once(serving)) != "":
-        differences += result is not None
-        if result and differences == 3:
-            return result
+        now = time.monotonic()
+        if result:
+            times = sightings.setdefault(_list_surpluses(serving), [])
+            times.append(now)
+            if len(times) >= 3 and now - times[0] >= LASTING:
+                return result
         # A suspicion gets more time.
-        if time.monotonic() > deadline + PATIENCE * differences:
+        if now > deadline + (2 * PATIENCE if sightings else 0):
             return known or None
         time.sleep(PAUSE)
         serving = _select_serving({host: ask(host) for host in serving})

@@ -13,8 +13,9 @@ LINES = 100
 LONGEST = 300  # characters of a quoted line
 STARTED = re.compile(r"^Started .*\.$", re.MULTILINE)
 # What ZooKeeper and LevelDB say of files that they cannot start with. A full disk or a missing right has other words.
+# ZooKeeper says "Unable to load database on disk" of whole files too, as with a limit that is too low.
 UNREADABLE = re.compile(
-    r"Unable to load database on disk|Corruption: |No snapshot found, but there are log entries|invalid magic number"
+    r"Corruption: |No snapshot found, but there are log entries|invalid magic number"
     r"|CRC check failed|The (current|accepted) epoch, \w+,? is (older|less) than|/MANIFEST-\d+: No such file"
     r"|Failed to deserialize record"
 )

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Decide whether a member may restart although too few of the other members serve."""
+"""Decide whether a member may stop or join at this moment."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Mapping
 from typing import Any
 
 
@@ -15,10 +15,11 @@ def is_out_of_service(answer: Mapping[str, Any]) -> bool:
     return not answer["healthy"]
 
 
-def costs_no_quorum(daemon: str, own: Mapping[str, Any], others: Iterable[Mapping[str, Any]], quorum: int) -> bool:
+def costs_no_quorum(daemon: str, own: Mapping[str, Any], others: Collection[Mapping[str, Any]], quorum: int) -> bool:
     """Return whether no working quorum depends on a member. Otherwise, two members that hang could never be restarted."""
     if not is_out_of_service(own):
         return False
+    empty = sum(answer.get("votes") is False for answer in others)  # the replicas count these too
     for answer in others:
         if is_out_of_service(answer):
             continue
@@ -27,6 +28,13 @@ def costs_no_quorum(daemon: str, own: Mapping[str, Any], others: Iterable[Mappin
             return False
         # A follower does not know whether its leader serves, but a leader that answers reports that itself.
         leader_is_out = answer["mode"] == "follower" and own["mode"] == "leader"
-        if answer.get("replicas", 0) >= quorum and not leader_is_out:
+        if answer.get("replicas", 0) - empty >= quorum and not leader_is_out:
             return False
     return True
+
+
+def keeps_quorum(daemon: str, own: Mapping[str, Any] | None, others: Collection[Mapping[str, Any]], need: int) -> bool:
+    """Return whether a member may have its turn. own: its answer, if it may restart while no quorum works."""
+    if sum(answer["healthy"] for answer in others) >= need:
+        return True
+    return own is not None and costs_no_quorum(daemon, own, others, need)

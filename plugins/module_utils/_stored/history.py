@@ -6,7 +6,6 @@ from __future__ import annotations
 
 import contextlib
 import os
-import time
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -15,7 +14,8 @@ from ansible_collections.aurora.cluster.plugins.module_utils._stored import leve
 METADATA = b"0000000000"  # the key of a replica's status; an entry of the log has its position plus 1
 VOTING = b"\x08\x01"  # the status, after the record's type and length
 ELECTION_ENTRIES = 2  # what the first leader may have written before a majority stored anything
-FLUSH = 2  # seconds by which the disk of a serving ZooKeeper may lag
+READINGS = 5  # of files that a running daemon keeps replacing
+SAMPLES = 64
 
 
 @dataclass
@@ -26,10 +26,12 @@ class History:
     written: bool = False  # whether the state is more than that of a new ensemble
     position: int = 0  # the last zxid, or the length of the replicated log
     damaged: str = ""  # a file that the daemon cannot start with
+    holes: int | None = 0  # how many entries a replica has missed in the midst of its log; None if that is not known
     # Only ZooKeeper: the epoch of its last leader, and zxid and time of its oldest and its newest transaction.
     epoch: int = 0
     first: list[int] = field(default_factory=list)
     last: list[int] = field(default_factory=list)
+    samples: list[list[int]] = field(default_factory=list)  # further transactions, which all servers choose alike
     lacks_logs: bool = False  # whether its separate log directory is empty; `damaged` then names what is missing
     lacks_writes: bool = False  # whether it serves in an ensemble, could start, but has newer data only in its memory
     has_gap: bool = False  # whether it could start, but would serve without the changes that its logs skip
@@ -39,7 +41,7 @@ def _read_replica(directory: Path) -> History:
     if not (directory / "CURRENT").exists():
         return History(votes=False)
     try:
-        entries = leveldb.read_ends(directory)
+        entries = [entry for entry in leveldb.read_entries(directory, only_ends=True) if not entry.is_deletion]
     except ValueError as error:
         return History(votes=False, damaged=str(error))
     statuses = sorted(entry for entry in entries if entry.key == METADATA)
@@ -53,6 +55,13 @@ def _skips_changes(reached: int, zxid: int) -> bool:
     return zxid > reached + 1 and zxid % 2**32 != 1
 
 
+def _is_sample(zxid: int) -> bool:
+    """Choose many transactions of a short epoch, and few of a long one."""
+    count = zxid % 2**32
+    is_power_of_two = count & (count - 1) == 0
+    return is_power_of_two or count % 2048 == 0
+
+
 def _read_logs(history: History, logs: dict[int, Path]) -> None:
     """Add what the server would replay to the history of its newest snapshot. The server itself does not notice a gap."""
     reached, gap = history.position, ""
@@ -61,6 +70,8 @@ def _read_logs(history: History, logs: dict[int, Path]) -> None:
         try:
             for transaction in zookeeper.read_transactions(log):
                 history.first, history.last = history.first or transaction, transaction
+                if _is_sample(transaction[0]):
+                    history.samples = [*history.samples[1 - SAMPLES :], transaction]
                 if zxid < replayed_from:
                     break
                 if _skips_changes(reached, transaction[0]):
@@ -100,27 +111,25 @@ def _read_server(data: Path, log_data: Path) -> History:
     return history
 
 
+def locate_replica(component: str, directories: list[str]) -> Path:
+    return Path(directories[0], "replicated_log" if component == "mesos_master" else "")
+
+
 def _read_member(component: str, directories: list[str]) -> History:
     if component == "zookeeper":
         return _read_server(Path(directories[0]), Path(directories[-1]))
-    return _read_replica(Path(directories[0], "replicated_log" if component == "mesos_master" else ""))
+    return _read_replica(locate_replica(component, directories))
 
 
 def read_history(component: str, directories: list[str]) -> History:
     """Return what a member of an ensemble has in its data directories."""
     if all(os.access(path, os.R_OK | os.X_OK) for path in directories if os.path.isdir(path)):
         with contextlib.suppress(OSError, NotImplementedError):
-            history = _read_member(component, directories)
-            # A running daemon may have replaced a file meanwhile.
-            return _read_member(component, directories) if history.damaged else history
+            # A running daemon may have replaced a file meanwhile. So only the same damage twice in a row counts.
+            suspect = ""
+            for _reading in range(READINGS):
+                history = _read_member(component, directories)
+                if history.damaged in ("", suspect):
+                    return history
+                suspect = history.damaged
     return History()
-
-
-def find_missing_logs(history: History, directories: list[str], served: int) -> str:
-    """Return the logs of a ZooKeeper server if they lack a zxid that it has served, as after their deletion; otherwise ""."""
-    begins_epoch = served % 2**32 == 0  # such a zxid belongs to no transaction
-    if history.votes is None or begins_epoch or history.position >= served:
-        return ""
-    time.sleep(FLUSH)
-    later = read_history("zookeeper", directories)
-    return "" if later.votes is None or later.position >= served else str(Path(directories[-1], "version-2/log.*"))

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Read the lowest and the highest keys of a LevelDB. The library would need the daemon's lock, and would write."""
+"""Read the keys of a LevelDB. The library would need the daemon's lock, and would write."""
 
 from __future__ import annotations
 
@@ -30,6 +30,7 @@ class Entry(NamedTuple):
     key: bytes
     sequence: int
     value: bytes
+    is_deletion: bool = False
 
 
 def _read_records(path: Path) -> Iterator[bytes]:
@@ -63,9 +64,8 @@ def _read_log(path: Path) -> Iterator[Entry]:
             for index in range(count):
                 has_value = batch[at]
                 key, at = read_bytes(batch, at + 1)
-                if has_value:
-                    value, at = read_bytes(batch, at)
-                    yield Entry(key, sequence + index, value)
+                value, at = read_bytes(batch, at) if has_value else (b"", at)
+                yield Entry(key, sequence + index, value, not has_value)
 
 
 def _read_block(stream: BinaryIO, handle: bytes) -> Iterator[tuple[bytes, bytes]]:
@@ -91,7 +91,7 @@ def _read_block(stream: BinaryIO, handle: bytes) -> Iterator[tuple[bytes, bytes]
         yield key, block[at - length : at]
 
 
-def _read_table_ends(path: Path) -> Iterator[Entry]:
+def _read_table(path: Path, only_ends: bool) -> Iterator[Entry]:
     with path.open("rb") as stream:
         stream.seek(max(0, os.fstat(stream.fileno()).st_size - FOOTER))
         footer = stream.read()
@@ -99,9 +99,9 @@ def _read_table_ends(path: Path) -> Iterator[Entry]:
             raise ValueError("the footer is missing")
         index_at = read_varint(footer, read_varint(footer, 0)[1])[1]
         handles = [handle for _key, handle in _read_block(stream, footer[index_at:])]
-        for handle in dict.fromkeys((handles[0], handles[-1])):
+        for handle in dict.fromkeys((handles[0], handles[-1])) if only_ends else handles:
             for key, value in _read_block(stream, handle):
-                yield Entry(key[:-8], int.from_bytes(key[-7:], "little"), value)
+                yield Entry(key[:-8], int.from_bytes(key[-7:], "little"), value, not key[-8])
 
 
 # The fields of a manifest's record, by tag: n is a number, and b is bytes.
@@ -131,10 +131,9 @@ def _list_tables(manifest: Path) -> list[int]:
     return [number for _level, number in tables]
 
 
-def read_ends(directory: Path) -> list[Entry]:
-    """Return entries that include the lowest and the highest key. Raises ValueError with the path of a damaged file."""
+def read_entries(directory: Path, only_ends: bool) -> Iterator[Entry]:
+    """Yield all entries, or a few that include the lowest and the highest key. Raises ValueError with the path of a damaged file."""
     path = directory / "CURRENT"
-    entries: list[Entry] = []
     try:
         if not (current := re.fullmatch(rb"(MANIFEST-\d+)\n", path.read_bytes())):
             raise ValueError("no manifest is named")
@@ -142,9 +141,8 @@ def read_ends(directory: Path) -> list[Entry]:
         for number in _list_tables(path):
             older_name = directory / f"{number:06}.sst"
             path = older_name if older_name.exists() else older_name.with_suffix(".ldb")
-            entries += _read_table_ends(path)
+            yield from _read_table(path, only_ends)
         for path in directory.glob("[0-9]*.log"):
-            entries += _read_log(path)
+            yield from _read_log(path)
     except (*MALFORMED, KeyError, FileNotFoundError) as error:
         raise ValueError(str(path)) from error
-    return entries

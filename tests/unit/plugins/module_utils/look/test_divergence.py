@@ -45,10 +45,20 @@ def test_a_difference_is_found(looks):
         [SAME],
         [BEHIND, SAME],
         [FEWER, FEWER, SAME],
+        [*[FEWER] * 6, SAME],
+        [*({"nodes": nodes} for nodes in range(10, 40)), SAME],
         [FEWER | {"version": "3.4.14"}],
         [{"healthy": False, "nodes": None}],
     ],
-    ids=["equal", "behind", "writes during the answers", "another version", "down"],
+    ids=[
+        "equal",
+        "behind",
+        "writes during the answers",
+        "a large transaction",
+        "many writes",
+        "another version",
+        "down",
+    ],
 )
 def test_there_is_no_false_alarm(looks):
     assert compare(*looks) == ""

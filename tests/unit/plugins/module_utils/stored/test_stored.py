@@ -15,12 +15,14 @@ import zlib
 from pathlib import Path
 
 import pytest
+from ansible_collections.aurora.cluster.plugins.module_utils._stored import leveldb
 from ansible_collections.aurora.cluster.plugins.module_utils._stored.agent import list_running_tasks
+from ansible_collections.aurora.cluster.plugins.module_utils._stored.damage import count_holes, find_missing_logs
 from ansible_collections.aurora.cluster.plugins.module_utils._stored.history import (
     History,
-    find_missing_logs,
     read_history,
 )
+from ensembles.facts import write_replica
 
 COMPONENT = {**dict.fromkeys(("logged", "compacted", "compressed"), "mesos_master"), "initialised": "aurora_scheduler"}
 
@@ -178,3 +180,38 @@ def test_only_tasks_with_a_living_executor_run(tmp_path):
     assert list_running_tasks(str(tmp_path)) == ["a/b/runs"]
     (tmp_path / "meta/boot_id").write_text("an earlier boot")
     assert list_running_tasks(str(tmp_path)) == []
+
+
+def test_a_slow_disk_has_not_lost_its_logs(samples, monkeypatch):
+    before, seconds = read(samples, "zookeeper"), []
+
+    def write_late(pause):
+        seconds.append(pause)
+        if sum(seconds) >= 8:
+            write_log(samples / "zookeeper/version-2", before.position + 1)
+
+    monkeypatch.setattr("time.sleep", write_late)
+    assert find_missing_logs(before, [str(samples / "zookeeper")], before.position + 40) == ""
+
+
+def test_files_that_compactions_remove_are_no_damage(samples, monkeypatch):
+    removed, read_entries = ["7.ldb", "8.ldb", "9.ldb"], leveldb.read_entries
+
+    def read_while_busy(directory, only_ends):
+        if removed:
+            raise ValueError(removed.pop())
+        return read_entries(directory, only_ends)
+
+    monkeypatch.setattr(leveldb, "read_entries", read_while_busy)
+    assert read(samples, "compacted") == History(votes=True, written=True, position=9)
+
+
+@pytest.mark.parametrize("name", ["logged", "compacted", "compressed"])
+def test_a_whole_log_has_no_holes(samples, name):
+    assert [count_holes(samples / name / "replicated_log", seconds) for seconds in (600, -1)] == [0, None]
+
+
+@pytest.mark.parametrize(("deleted", "holes"), [([], 3), ([1, 2, 3, 4], 1)])
+def test_only_holes_after_the_last_truncation_count(tmp_path, deleted, holes):
+    write_replica(tmp_path, [1, 2, 5, 7], deleted)
+    assert count_holes(tmp_path, 600) == holes
