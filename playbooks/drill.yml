@@ -77,6 +77,14 @@
       when: __aurora_cluster_status.problems | length > 0
       run_once: true
 
+    - name: Refuse failures that would lose data
+      ansible.builtin.fail:
+        msg: "Nothing has been changed. {{ __dangers | join('\n') }}"
+      vars:
+        __dangers: "{{ __aurora_cluster_chosen | aurora.cluster._drill_dangers(hostvars, groups) }}"
+      when: __dangers | length > 0
+      run_once: true
+
 - name: Run the drill
   hosts: aurora_cluster
   gather_facts: false

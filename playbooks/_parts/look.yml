@@ -59,7 +59,7 @@
           restart: "{{ dict(__components | product(['requested'])) if _run_restart | default(false) else {} }}"
           operation: "{{ _run_operation | default('') }}"
           gone: "{{ _run_operation | default('') == 'resize' and 'resize_gone' | aurora.cluster._read }}"
-          recover: "{{ _run_recover | default({}) }}" # a Request of plugins/plugin_utils/_plan/recovery.py
+          recover: "{{ _run_recover | default({}) }}" # a Request of plugins/plugin_utils/_plan/recovery_terms.py
       run_once: true
 
     - name: Show the plan

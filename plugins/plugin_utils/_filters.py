@@ -54,9 +54,11 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import (
     losses,
     machine_updates,
     machines,
+    orders,
     ownership,
     plan,
     questions,
+    unplanned,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import (
     asked,
@@ -183,6 +185,11 @@ class FilterModule(Filters):
             "_machine_step": machines.next_step,
             "_our_software": ownership.list_software,
             "_removal_plan": ownership.show_removal,
+            "_gate": orders.make_gate,
+            "_order": orders.find_order,
+            "_units_to_renew": orders.list_units_to_renew,
+            "_service_danger": unplanned.find_service_danger,
+            "_drill_dangers": drill.list_drill_dangers,
             "cluster_plan": plan.cluster_plan,
             "plan_hosts": plan.plan_hosts,
             "preloaded": preload.preloaded,

@@ -238,6 +238,10 @@ class Round:
             self.report("site has succeeded, but a second run would change something")
 
     def run_advice(self, command: str, is_last: bool) -> None:
+        if "aurora.cluster.restore" in command:  # its first run shows the plan, and asks
+            if not (asked := re.search(r"-e\s+(aurora_cluster_confirm=[\w-]+)", self.cluster.run(command).said)):
+                raise Failed(f"`{command}` has not asked for a confirmation")
+            command += f" -e {asked[1]}"
         when = f"during `{command}`"
         with self.count_losses(when) as seen:
             outcome = self.cluster.run(command)

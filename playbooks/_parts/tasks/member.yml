@@ -1,26 +1,16 @@
 ---
-# One member's turn, by the entry point `_run_step` of its role, or _turn. After a failure, no other member has a turn.
+# One member's turn. An ensemble's member follows the order in its row; others run the entry point `_run_step`, or _turn.
+# After a failure, no other member has a turn. `_run_order` overrides parts of the order.
 - name: Update the member and report any failure
   block:
-    - name: Check whether the member must give up its state
-      ansible.builtin.include_role:
-        name: aurora.cluster._common
-        tasks_from: set_aside
-      vars:
-        _common_component: "{{ _run_component }}"
-      when: inventory_hostname in __aurora_cluster_plan.recovery.set_aside[_run_component] | default([])
-
     - name: Update the member
       ansible.builtin.include_role:
         name: aurora.cluster.{{ _run_component }}
-        tasks_from: "{{ __entry_point }}"
+        tasks_from: "{{ '_ordered' if _run_component in 'ensembles' | aurora.cluster._components else __member_step }}"
         rolespec_validate: false # preflight has
-      # Without a loop, Ansible would give all machines the entry point of the first.
-      loop: ["{{ 'configure' if inventory_hostname in __aurora_cluster_plan.recovery.unstarted[_run_component] | default([]) else __member_step }}"]
-      loop_control: {loop_var: __entry_point}
       vars:
-        __member_step: "{{ '_turn' if __reconfigured or _run_step | default('main') == 'main' else _run_step }}"
-        __reconfigured: "{{ _run_component in __aurora_cluster_plan.recovery.reconfigured | default([]) }}"
+        __member_step: "{{ '_turn' if _run_step | default('main') == 'main' else _run_step }}"
+        _common_order: "{{ __aurora_cluster_plan | aurora.cluster._order(_run_component, inventory_hostname, _run_order | default({})) }}"
   rescue:
     - name: Try the connections to the ensembles
       aurora.cluster.outage_info:

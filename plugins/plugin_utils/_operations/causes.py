@@ -29,6 +29,7 @@ class Kind(IntEnum):
     UNREACHABLE = auto()
     DISK = auto()
     CUT_OFF = auto()
+    DOUBTED = auto()
     LOST = auto()
     EXPIRED = auto()
     MISSING = auto()
@@ -152,6 +153,8 @@ def _find_loss(
     component: str, host: str, seen: Mapping[str, Any], loss: Loss | None, errors: Mapping[str, Any]
 ) -> Fault | None:
     """Return the fault of a member whose disk lacks the state. A machine without the component joins by an ordinary run."""
+    if loss and host in loss.doubted:
+        return Fault(host, Kind.DOUBTED, f"zookeeper {loss.doubted[host]}", component)
     if not loss or host not in loss.lost or (seen["settings"] is None and not loss.majority_lost):
         return None
     unit = COMPONENTS[component].units[0]

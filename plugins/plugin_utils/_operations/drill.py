@@ -8,10 +8,11 @@ from collections import Counter
 from collections.abc import Mapping
 
 from ansible.errors import AnsibleError
-from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.module_utils._look.cluster_health import leading
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import setting
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import aligned, join_names
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.unplanned import list_dangers
 
 # Seconds. Mesos gives up an agent that it does not hear of for 75.
 LASTS = 20
@@ -75,6 +76,16 @@ def fill(directory: str) -> list[str]:
 def own_file_systems(hostvars: Mapping, hosts: list[str]) -> list[str]:
     """Return those whose agent's work is on a file system of its own, as findmnt said (playbooks/_parts/tasks/drill.yml): no other one is ever filled."""
     return [host for host in hosts if hostvars[host].get("__aurora_cluster_findmnt", {}).get("stdout") == "/"]
+
+
+def list_drill_dangers(names: list[str], hostvars: Mapping, groups: Mapping) -> list[str]:
+    """The filter _drill_dangers: return why these failures would lose data. Any member may lead when its failure comes."""
+    failing = {DRILLS[name][2] for name in names}
+    if {"reboot", "cut-off"}.intersection(names):
+        failing.add("zookeeper")
+    # Masters and schedulers can exit when they lose ZooKeeper.
+    stopped = [component for component in ENSEMBLES if component in failing or "zookeeper" in failing]
+    return list_dangers(hostvars, groups, groups["aurora_cluster"], stopped)
 
 
 def drill(name: str, state: Mapping, groups: Mapping, hostvars: Mapping) -> dict:

@@ -15,7 +15,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import find_losses
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.recovery import describe_loss
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.recovery_terms import describe_loss
 
 ADVICE = "aurora.cluster.status prints the remedy."
 

@@ -49,6 +49,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import 
     join_names,
     node_exporters,
 )
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.steps import Step
 
 # See playbooks/_parts/state.yml.
 ROUTES = "__aurora_cluster_routes"
@@ -237,19 +238,21 @@ def _by_name(groups: Mapping, hostvars: Mapping, rows: list[tuple], state: Mappi
     }
 
 
-def _diagnose(
+def diagnose_cluster(
     groups: Mapping,
     hostvars: Mapping,
     looks: dict,
     state: Mapping,
     units: Mapping[str, str],
-    refused: bool,
+    rows: list[dict],
     backup: str,
-) -> tuple[list[str], list[str], list[str]]:
+) -> tuple[list[str], list[str], list[Step]]:
     """Return one cause for each machine, the steps for causes outside the cluster, and the commands.
 
-    units: machine -> its units that are not active.
+    units: machine -> its units that are not active. rows: the plan of site.
     """
+    refusals = [Step(**row["way_out"]) if "way_out" in row else None for row in rows if row["state"] == REFUSED]
+    refused = bool(refusals)
     losses = find_losses(looks, groups)
     faults = causes.find_faults(hostvars, groups, looks, state["members"], losses)
     known = {host for seen_by_host in looks.values() for host, seen in seen_by_host.items() if "daemons" in seen}
@@ -261,9 +264,9 @@ def _diagnose(
     silent = [fault.host for fault in faults if fault.kind == causes.Kind.UNREACHABLE]
     local = all(read(hostvars[host], "aurora_cluster_provider") == "local" for host in silent)
     outside = remedies.advise_on_machines(faults, local)
-    commands = remedies.advise_restore(faults, groups, losses, cluster_name(groups, hostvars), backup)
+    commands = remedies.advise_in_doubt(faults, refused) or remedies.advise_restore(faults, groups, losses, backup)
     if not commands:
-        commands = remedies.advise_on_daemons(faults, causes.list_leaderless(groups, state["members"]), refused)
+        commands = remedies.advise_on_daemons(faults, causes.list_leaderless(groups, state["members"]), refusals)
     if diverged:
         outside.append(remedies.COMPARE_SERVERS)
     if problems and not outside and not commands:
@@ -365,14 +368,13 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
     elif other_secrets:
         facts.append(("Plan", f"aurora.cluster.site would refuse to run. {other_secrets}"))
     pages = interfaces(groups, hostvars)
-    refused = any(row["state"] == REFUSED for row in plan["rows"])
-    problems, outside, commands = _diagnose(
-        groups, hostvars, looks, state, stopped, refused, backups[-1] if backups else ""
+    problems, outside, commands = diagnose_cluster(
+        groups, hostvars, looks, state, stopped, plan["rows"], backups[-1] if backups else ""
     )
     problems += [*filter(None, [unsecured]), *open_ports]
     if open_ports:
-        commands.append(f"Load the rules of the firewall. {remedies.write_command('firewall')}")
-    advice = outside + ([secure_it] if unsecured else commands)
+        commands.append(Step("Load the rules of the firewall.", "firewall"))
+    advice = outside + ([secure_it] if unsecured else list(map(str, commands)))
     # With problems, preflight may refuse for a reason that the plan does not know, such as a taken port.
     if (
         not problems
@@ -384,7 +386,7 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
     ):
         facts.append(("Plan", "aurora.cluster.site would make no changes"))
     said = verdict(cluster_name(groups, hostvars), problems, advice)
-    said += remedies.warn_of_damaged_files(looks, groups)
+    said += map(str, remedies.warn_of_damaged_files(looks, groups))
     if timer and timer.problem:
         said.append(f"The scheduled backup has a problem: {timer.problem}")
     text = [line for title, head, rows in tables for line in [*aligned([head, *short.get(title, rows)]), ""]]

@@ -116,7 +116,7 @@ def differences(seen: dict) -> list[str]:
 
 def runs_on(seen: dict) -> bool:
     """Return whether all differences can be fixed without a restart: owners, modes, and the machine's own files, which no daemon reads."""
-    daemons = seen["daemons"].values()
+    daemons = list(seen["daemons"].values())
     found = {how for daemon in daemons for how in daemon["differs"].values()}
     return found <= {*RIGHTS} and not (
         seen["unwanted"] or any(daemon["unread"] or daemon["unmasked"] or daemon.get("hangs") for daemon in daemons)

@@ -7,14 +7,16 @@ A member that was not inspected, or whose disk cannot be read, may hold the data
 
 from __future__ import annotations
 
+import math
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.module_utils._look.scheduler_program import EMBEDDED
 from ansible_collections.aurora.cluster.plugins.module_utils._stored.history import History
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import resize
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.histories import find_doubts, list_begun_anew
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.turns import is_healthy
 
 Looks = dict[str, dict[str, Any]]  # host -> what component_facts has seen of one component
@@ -26,8 +28,10 @@ class Loss:
 
     emptied: list[str]  # these have no state, or only a state that began after the loss
     damaged: dict[str, str]  # host -> the file that its daemon cannot start with
-    survivors: list[str]  # the newest first
+    survivors: list[str]  # the newest first, and of these the one with the fewest holes
     majority_lost: bool  # whether too few members are left for the others to join
+    doubted: dict[str, str] = field(default_factory=dict)  # survivor -> why its history may be another
+    unknown: list[str] = field(default_factory=list)  # these were not inspected, or their disks cannot be read
 
     @property
     def lost(self) -> list[str]:
@@ -61,18 +65,29 @@ def is_new_ensemble(looks: list[Mapping[str, Any]], group: list[str]) -> bool:
     return len(looks) == len(group)
 
 
-def _began_anew(seen: Mapping[str, Any], witness: Mapping[str, Any]) -> bool:
-    """Return whether a ZooKeeper server has a second history, which emptied servers began without the witness."""
-    own, other = get_history(seen), get_history(witness)
-    if is_healthy(witness) or not other.written:
+def has_data_only_in_memory(component: str, seen: Mapping[str, Any]) -> bool:
+    """Return whether a member works with data that it provably could not read again."""
+    answer = seen["answer"]
+    if not answer or seen.get("kind") == EMBEDDED:
         return False
-    if is_healthy(seen) and 0 < own.epoch < other.position >> 32:
-        return True
-    if not own.first or not other.last:
-        return False
-    # In one history, a later transaction has a higher number.
-    (first_zxid, first_time), (last_zxid, last_time) = own.first, other.last
-    return first_zxid <= last_zxid and first_time > last_time
+    if is_healthy(seen):
+        return bool(find_damaged_file(seen) or (answer.get("votes") and get_history(seen).votes is False))
+    # ZooKeeper keeps its data while it waits for a quorum. It does not answer before it has read its files.
+    daemon = next(iter(seen["daemons"].values()))
+    has_started = daemon.get("hangs") or (answer["mode"] == "none" and not daemon.get("just_restarted"))
+    return component == "zookeeper" and bool(has_started and find_damaged_file(seen))
+
+
+def _votes_from_memory(component: str, seen: Mapping[str, Any]) -> bool:
+    """Return whether a damaged server has whole data for the next election. With a gap, it may have started without some."""
+    return (
+        has_data_only_in_memory(component, seen) and seen["answer"]["mode"] == "none" and not get_history(seen).has_gap
+    )
+
+
+def rank_survivor(seen: Mapping[str, Any]) -> tuple[int, float]:
+    history = get_history(seen)
+    return -history.position, math.inf if history.holes is None else history.holes
 
 
 def _list_emptied(component: str, looks: Looks, spare: int) -> list[str]:
@@ -82,12 +97,10 @@ def _list_emptied(component: str, looks: Looks, spare: int) -> list[str]:
     witnesses = [host for host, history in histories.items() if history.written or history.damaged]
     # Schedulers get their first state before any has settings, and a ZooKeeper server before its start. Masters write their own.
     has_begun = bool(witnesses) or (component == "aurora_scheduler" and bool(deployed))
-    emptied = []
+    emptied = list_begun_anew(histories, [host for host, seen in looks.items() if is_healthy(seen)])
     for host, history in histories.items():
         had_state = has_begun or (component == "zookeeper" and _was_started(looks[host]))
-        if (history.votes is False and had_state and not history.damaged) or any(
-            _began_anew(looks[host], looks[witness]) for witness in witnesses if witness != host
-        ):
+        if history.votes is False and had_state and not history.damaged:
             emptied.append(host)
     # A minority may have missed every write. A majority cannot.
     blank = [host for host, history in histories.items() if history.votes and not history.position]
@@ -121,21 +134,29 @@ def judge_ensemble(component: str, looks: Looks, group: list[str], gone: Collect
     inspected = {host: looks[host] for host in group if looks.get(host, {}).get("history")}
     looks, spare = _count_spare(component, inspected, group)
     emptied = _list_emptied(component, looks, spare) + [host for host in group if host in gone]
-    damaged, positions = {}, {}
-    for host, seen in looks.items():
-        history = get_history(seen)
-        if host in emptied:
-            continue
-        if history.damaged and not is_healthy(seen):
-            damaged[host] = history.damaged
+    histories = {host: get_history(seen) for host, seen in looks.items() if host not in emptied}
+    serving = [host for host in histories if is_healthy(looks[host])]
+    damaged, survivors = {}, []
+    for host, history in histories.items():
+        if history.damaged:
+            if host not in serving and (serving or not _votes_from_memory(component, looks[host])):
+                damaged[host] = history.damaged
         # The embedded scheduler keeps its jobs in ZooKeeper, so its log has no entries.
-        elif history.votes and not history.damaged and (history.position or seen.get("kind") == EMBEDDED):
-            positions[host] = history.position
-    survivors = sorted(positions, key=lambda host: -positions[host])
-    return Loss(emptied, damaged, survivors, majority_lost=len(emptied) + len(damaged) > max(spare, 0))
+        elif history.votes and (history.position or looks[host].get("kind") == EMBEDDED):
+            survivors.append(host)
+    survivors.sort(key=lambda host: rank_survivor(looks[host]))
+    majority_lost = len(emptied) + len(damaged) > max(spare, 0)
+    unknown = [host for host in group if host not in emptied and histories.get(host, History()).votes is None]
+    return Loss(emptied, damaged, survivors, majority_lost, find_doubts(histories, serving, len(group) // 2), unknown)
+
+
+def list_holders(component: str, looks: Looks, group: list[str]) -> list[str]:
+    """Return the members that serve the cluster's data."""
+    lost = judge_ensemble(component, looks, group).lost
+    return [host for host in group if host in looks and host not in lost and is_healthy(looks[host])]
 
 
 def find_losses(looks: Mapping[str, Looks], groups: Mapping[str, list[str]]) -> dict[str, Loss]:
-    """Return component -> loss of each ensemble in which a member has lost its state. looks: component -> host -> look."""
+    """Return component -> loss of each ensemble in which a member has lost its state, or may have. looks: component -> host -> look."""
     judged = {name: judge_ensemble(name, looks.get(name, {}), groups.get(name, [])) for name in ENSEMBLES}
-    return {name: loss for name, loss in judged.items() if loss.lost}
+    return {name: loss for name, loss in judged.items() if loss.lost or loss.doubted}

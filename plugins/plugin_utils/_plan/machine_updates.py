@@ -20,6 +20,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import machin
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.batches import split_batches
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import leads
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.unplanned import list_dangers
 
 SEEN = "__aurora_cluster_waiting"
 PLAN = "__aurora_cluster_updates"
@@ -76,6 +77,7 @@ def machine_plan(
     with_tasks = {task["agent"] for task in state["tasks"]}
     unfinished = [host for host in drained if agent_names([host], hostvars)[0] in with_tasks]
     plan["refusals"] += refuse_unfinished_drains(plan, unfinished)
+    plan["refusals"] += list_dangers(hostvars, groups, {host for host, row in plan["rows"].items() if row["turn"]})
     return plan
 
 

@@ -9,19 +9,27 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import plan, recovery, resize, states
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import orders, plan, resize, states
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.batches import split_batches
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.client_ports import CUTS_OFF
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import Looks
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.recovery_terms import Request
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import (
     REFUSED,
     REPAIR,
+    TURN_HALT,
     TURN_JOIN,
     TURN_ROLL,
     TURN_START,
     TURN_STILL,
+    Row,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names, refusals, table
+
+EVEN = (
+    "The playbooks refuse an even number of members. In their place, stop all members, move the damaged state away, "
+    "copy the data directory of the newest whole member (without myid), and run this role again."
+)
 
 
 @dataclass
@@ -51,7 +59,7 @@ def _find_obstacle(row: Mapping[str, Any], play: Play, looks: Looks, group: list
             )
     if row["turn"] == TURN_STILL and not set(group) <= set(play.hosts):
         return f"{row['reason']}. Run the role on all members, with `strategy: linear` and without `serial`."
-    if is_ensemble and row["turn"] == TURN_START:
+    if is_ensemble and row["turn"] == TURN_START and not row["order"]["stays_stopped"]:
         later = [host for host in group if host in looks and host not in play.hosts + play.unordered]
         absent = [host for host in later if not looks[host]["answer"]]
         needs_all = play.component != "zookeeper" and all(look["state"] is False for look in looks.values())
@@ -64,15 +72,24 @@ def plan_play(play: Play, looks: Looks, groups: Mapping[str, list[str]]) -> dict
     """Return the plan for the play's hosts. looks has the other members of an ensemble too."""
     all_looks = {play.component: looks}
     rows = states.plan(all_looks, dict(groups))
-    recovery.plan_recovery(rows, all_looks, groups, "", recovery.Request(confirmed=play.confirmed))
+    orders.finish_plan(rows, all_looks, groups, Request(confirmed=play.confirmed))
     own = set(play.hosts)
     rows = [row for row in rows if row["host"] in own]
     for row in rows:
         if obstacle := _find_obstacle(row, play, looks, groups[play.component]):
             row.update(state=REFUSED, reason=obstacle, turn="")
+        elif "way_out" in row and len(groups[play.component]) % 2 == 0:
+            row["reason"] += f"\n  {EVEN}"
+    ordered = {row["host"]: row["order"] for row in rows if "order" in row}
+    stopped = [host for host, order in ordered.items() if order["stays_stopped"]]
     return {
+        "orders": ordered,
+        "turn_file": "_ordered.yml" if play.component in ENSEMBLES else "_turn.yml",
+        "unfinished": [
+            f"{host}: {play.component} stays stopped. aurora.cluster.status prints the remedy." for host in stopped
+        ],
         "rows": rows,
-        "table": table(rows),
+        "table": table(rows) + orders.describe_pauses(rows, groups),
         "refusals": refusals(rows),
         "turns": {row["host"]: row["turn"] for row in rows},
         "copied_agents": plan.copied_agents(all_looks),
@@ -84,7 +101,10 @@ def plan_play(play: Play, looks: Looks, groups: Mapping[str, list[str]]) -> dict
 
 def list_batches(turns: Mapping[str, str], hostvars: Any, component: str, serial: Any) -> list[list[str]]:
     """Return the members that join or roll, in the order of `site`, in batches as Ansible's `serial` makes them."""
-    rolling = [host for host, turn in turns.items() if turn == TURN_ROLL]
-    rolling.sort(key=lambda host: plan.rank_member(hostvars[host], component))
-    waiting = [host for host, turn in turns.items() if turn == TURN_JOIN] + rolling
-    return split_batches(waiting, serial)
+    rows = [
+        vars(Row(component, host, "", turn=turn))
+        for host, turn in turns.items()
+        if turn in (TURN_JOIN, TURN_ROLL, TURN_HALT)
+    ]
+    waiting = [row["host"] for row in plan.sort_turns(rows, hostvars)]
+    return split_batches(waiting, 1 if component in ENSEMBLES else serial)

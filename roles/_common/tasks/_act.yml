@@ -1,6 +1,9 @@
 ---
 # After _alone.yml, in the order of playbooks/_parts/programs.yml and ensemble.yml. role_path is the component's role.
 - name: Change the members under the cluster lock
+  vars:
+    _common_order: "{{ _common_plan.orders[inventory_hostname] | default({}) }}"
+    _common_members: "{{ _common_plan.members }}"
   block:
     - name: Acquire the cluster lock
       aurora.cluster.cluster_lock:
@@ -26,14 +29,8 @@
         _common_fetch_only: "{{ inventory_hostname not in _common_plan.installed }}"
       when: inventory_hostname in _common_plan.lacking
 
-    - name: Stop the member, because the ensemble's certificates have expired
-      ansible.builtin.systemd_service:
-        name: "{{ ansible_facts['aurora_cluster_' ~ _common_role].daemons | first }}"
-        state: stopped
-      when: _common_turn == 'still' and ansible_facts['aurora_cluster_' ~ _common_role].answer is not none
-
     - name: Start the members that do not serve
-      ansible.builtin.include_tasks: "{{ role_path }}/tasks/_turn.yml"
+      ansible.builtin.include_tasks: "{{ role_path }}/tasks/{{ _common_plan.turn_file }}"
       when: _common_turn in ['start', 'still']
 
     - name: Find the leader of this moment
@@ -43,18 +40,24 @@
 
     - name: Put the other members in order
       aurora.cluster.role_plan: {role: "{{ _common_role }}", step: order}
-      register: _common_order
+      register: _common_sequence
       run_once: "{{ _common_checked.in_step }}"
 
     - name: Update one batch after another
       ansible.builtin.include_tasks: "{{ role_path }}/../_common/tasks/_batch.yml"
-      loop: "{{ _common_order.batches }}"
+      loop: "{{ _common_sequence.batches }}"
       loop_control: {loop_var: _common_batch}
 
     # In place of verify.yml. The plan sees neither health nor ACLs.
     - name: Check the other members, and write files that need no restart
-      ansible.builtin.include_tasks: "{{ role_path }}/tasks/_turn.yml"
-      when: _common_turn in ['', 'write']
+      ansible.builtin.include_tasks: "{{ role_path }}/tasks/{{ _common_without_work | default('_turn.yml') }}"
+      when: _common_order.unchecked | default(_common_turn in ['', 'write'])
+
+    - name: Fail if a member stays stopped
+      ansible.builtin.fail:
+        msg: "{{ _common_plan.unfinished | join(' ') }}"
+      when: _common_plan.unfinished | length > 0 and not ansible_check_mode
+      run_once: "{{ _common_checked.in_step }}"
   always:
     # A lock that the user's playbook has taken stays. One host releases all locks, because after a failure some hosts skip this task.
     - name: Release the cluster lock

@@ -3,20 +3,8 @@
 - name: Update the members of this batch
   when: inventory_hostname in _common_batch
   block:
-    - name: Check that the other members can maintain quorum
-      ansible.builtin.include_role:
-        name: aurora.cluster._common
-        tasks_from: quorum
-      vars:
-        _common_component: "{{ _common_role }}"
-        _common_restarts: "{{ _common_turn == 'roll' }}"
-        _common_members: "{{ _common_plan.members }}"
-        # Of two members, one is never a majority.
-        _common_needs: "{{ groups[_common_role] | difference([inventory_hostname]) if _common_plan.members | length == 2 else [] }}"
-      when: _common_plan.members | length > 1
-
     - name: Update the member
-      ansible.builtin.include_tasks: "{{ role_path }}/tasks/_turn.yml"
+      ansible.builtin.include_tasks: "{{ role_path }}/tasks/{{ _common_plan.turn_file }}"
 
     # The module pause does not work with the strategy free.
     - name: Pause before the next batch

@@ -3,16 +3,14 @@
 - name: "Check that the ensemble can maintain quorum without {{ inventory_hostname }}"
   aurora.cluster.component_health:
     daemon: "{{ _common_component }}"
-    members: "{{ _common_members | selectattr('host', 'in', _common_others) if _common_members is defined
-      else _common_others | aurora.cluster.members(hostvars, _common_component) }}"
-    need: "{{ (_common_needs | length > 0) | ternary(_common_needs | length, groups[_common_component] | aurora.cluster.quorum) }}"
-    restarting: "{{ [inventory_hostname] | aurora.cluster.members(hostvars, _common_component) | first if _common_alone else omit }}"
+    members: "{{ _common_asked | selectattr('host', 'in', _common_check.others) }}"
+    need: "{{ _common_check.need }}"
+    restarting: "{{ _common_asked | selectattr('host', 'equalto', inventory_hostname) | first if _common_check.excuses else omit }}"
     timeout: 30 # the member before this one may still be catching up
     expectation: >-
-      {{ inventory_hostname }}: {{ _common_component }} was not changed, because {{ 'all' if _common_needs | length > 0 else groups[_common_component]
-      | aurora.cluster.quorum }} of the other members ({{ _common_others | join(', ') }}) must be healthy before this member can stop or join.
-      Fix the unhealthy members, then try again.
+      {{ inventory_hostname }}: {{ _common_component }} was not changed, because {{ _common_check.need }} of the other members
+      ({{ _common_check.others | join(', ') }}) must be healthy before this member can stop or join. Fix the unhealthy members, then try again.
   vars:
-    _common_alone: "{{ _common_restarts | default(false) and _common_needs | length == 0 }}"
-    _common_others: "{{ _common_needs or groups[_common_component] | difference([inventory_hostname]) }}"
-  when: _common_others | length > 0
+    _common_check: "{{ _common_gate | default(inventory_hostname | aurora.cluster._gate(groups[_common_component], _common_needs)) }}"
+    _common_asked: "{{ _common_members if _common_members is defined else groups[_common_component] | aurora.cluster.members(hostvars, _common_component) }}"
+  when: _common_check is not none

@@ -12,6 +12,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look.unit import t
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import answers, backup, failures, remedies
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.causes import Fault, Kind
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.status import cluster_status
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.steps import write_command
 from members import GROUP, UNITS, fresh, member
 
 DAEMONS = ("zookeeper", "mesos_master", "mesos_slave", "aurora_scheduler")
@@ -106,7 +107,7 @@ def test_what_follows_from_a_lost_quorum_is_left_out(cluster):
     ("hosts", "command"),
     [
         ("c", "restart -e restart_components=mesos_master -e restart_reinit=c"),
-        ("ac", "restore -e restore_from=b -e aurora_cluster_confirm=example"),
+        ("ac", "restore -e restore_from=b"),
     ],
 )
 def test_damaged_members_are_quoted_and_get_one_command(cluster, hosts, command):
@@ -139,7 +140,7 @@ def test_a_full_disk_that_keeps_ansible_out_is_named(cluster):
 def test_a_command_repeats_the_inventory_but_no_password(monkeypatch):
     given = {"inventory": ("my hosts",), "extra_vars": ("@more.yml", "password=x"), "ask_vault_pass": True}
     monkeypatch.setattr(context, "CLIARGS", given)
-    words = shlex.split(remedies.write_command("site"))
+    words = shlex.split(write_command("site"))
     assert words[2:] == ["-i", "my hosts", "-e", "@more.yml", "--ask-vault-pass", "aurora.cluster.site"]
 
 
@@ -149,13 +150,18 @@ def test_a_command_repeats_the_inventory_but_no_password(monkeypatch):
         ("java.io.EOFException\n" + "INFO Processing srvr command from /a\n" * 99, "java.io.EOFException", False),
         ("Corruption: old\nStarted a.service - A.\nINFO fine", "", False),
         (
-            "Started A.\nERROR Unable to load database on disk\nERROR Exiting",
-            "ERROR Unable to load database on disk",
+            "Started A.\nERROR Unable to load database on disk\njava.io.IOException: CRC check failed\nERROR Exiting",
+            "java.io.IOException: CRC check failed",
             True,
+        ),
+        (
+            "ERROR Unable to load database on disk\njava.io.IOException: Unreasonable length = 3000088",
+            "java.io.IOException: Unreasonable length = 3000088",
+            False,
         ),
         ("ERROR Unable to load database on disk\nlog.1 (Permission denied)", "log.1 (Permission denied)", False),
     ],
-    ids=["polls", "mended", "damaged", "no right"],
+    ids=["polls", "mended", "damaged", "a low limit", "no right"],
 )
 def test_the_last_error_is_the_daemons_own_since_its_start(journal, line, unreadable):
     assert select_error(telling(journal, 25), 1) == {"line": line, "unreadable": unreadable}
@@ -164,8 +170,8 @@ def test_the_last_error_is_the_daemons_own_since_its_start(journal, line, unread
 def test_without_a_survivor_only_the_lost_ensemble_returns_to_the_backup():
     faults = [Fault(host, Kind.LOST, "", "zookeeper") for host in GROUP]
     faults += [Fault(host, Kind.LOST, "", "aurora_scheduler") for host in "ab"]
-    [step] = remedies.advise_restore(faults, GROUPS, {}, "example", "/backups/last")
-    assert "-e restore_from=/backups/last -e restore_components=zookeeper -e" in step
+    [step] = remedies.advise_restore(faults, GROUPS, {}, "/backups/last")
+    assert str(step).endswith("-e restore_from=/backups/last -e restore_components=zookeeper")
 
 
 def test_a_leader_that_serves_with_a_damaged_file_is_named_and_not_backed_up(cluster):

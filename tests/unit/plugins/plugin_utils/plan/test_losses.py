@@ -4,7 +4,9 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import losses, recovery, states, table
+from ansible.template import Templar, trust_as_template
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import losses, recovery, restoring, states, table
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import cluster_plan
 from members import GROUP, fresh, member
 
 ZOOKEEPER, MASTER, SCHEDULER = "zookeeper", "mesos_master", "aurora_scheduler"
@@ -86,8 +88,6 @@ def test_the_newcomers_of_a_resize_have_lost_nothing():
     [
         stored(ZOOKEEPER, "follower", votes=True, epoch=1),
         server("follower", [EPOCH + 1, 900], [EPOCH + 70, 950]),
-        server("follower", [EPOCH + 1, 900], [9 * EPOCH + 1, 950]),
-        server("down", [EPOCH + 1, 900], [9 * EPOCH + 1, 950]),
     ],
 )
 def test_emptied_servers_that_have_elected_a_leader_do_not_hold_the_data(anew):
@@ -95,6 +95,15 @@ def test_emptied_servers_that_have_elected_a_leader_do_not_hold_the_data(anew):
     loss = judge(ZOOKEEPER, survivor, anew, anew)
     assert (loss.emptied, loss.newest) == (["b", "c"], "a")
     assert "restore_from=a" in reinit(ZOOKEEPER, survivor, anew, anew)[2]
+
+
+@pytest.mark.parametrize("mode", ["follower", "down"])
+def test_a_survivor_is_kept_when_the_second_history_has_overtaken_it(mode):
+    anew = server(mode, [EPOCH + 1, 900], [9 * EPOCH + 1, 950])
+    servers = [server("none", [EPOCH + 1, 100], [3 * EPOCH + 5, 800]), anew, anew]
+    assert [*judge(ZOOKEEPER, *servers).doubted] == ["a"]
+    assert "has another history" in plan({ZOOKEEPER: servers}, restart=True)[2]
+    assert plan({ZOOKEEPER: servers}, "restore", survivor="a")[1].sources == {ZOOKEEPER: "a"}
 
 
 def test_a_server_that_was_down_for_long_is_only_behind():
@@ -212,7 +221,7 @@ def test_a_damaged_member_does_not_stop_the_renewal_of_expired_certificates():
 
 def test_a_backup_replaces_the_registry_of_masters_that_have_started_empty():
     looks = dict(zip(GROUP, [holder(MASTER, "none"), emptied(MASTER), emptied(MASTER)]))
-    assert recovery.needs_backup(MASTER, looks, GROUP)
+    assert restoring.needs_backup(MASTER, looks, GROUP)
 
 
 @pytest.mark.parametrize(("kind", "turn"), [("java", "start"), ("embedded", "")])
@@ -260,3 +269,58 @@ def test_the_plan_names_a_damaged_file_that_the_run_leaves():
     lines = [" ".join(line.split()) for line in table.table(rows)]
     assert lines[1].startswith("zookeeper a same /data/log.* is damaged or missing.")
     assert lines[2] == "zookeeper b, c same"
+
+
+def test_a_member_with_nested_directories_keeps_its_state():
+    nested = {**damaged(ZOOKEEPER), "directories": ["/data", "/data/logs"]}
+    assert "/data/logs is inside /data" in reinit(ZOOKEEPER, nested, holder(ZOOKEEPER), holder(ZOOKEEPER, "leader"))[2]
+
+
+def test_an_election_between_two_looks_is_no_second_history():
+    earlier, later = (server("follower", [EPOCH + 1, 1], [epoch * EPOCH + 1, epoch]) for epoch in (2, 3))
+    assert judge(ZOOKEEPER, earlier, earlier, later).lost == []
+
+
+def test_times_alone_leave_both_choices_to_the_operator():
+    newer = server("follower", [EPOCH + 3, 900], [EPOCH + 70, 950])
+    servers = [server("down", [EPOCH + 5, 100], [EPOCH + 9, 800]), newer, newer]
+    loss = judge(ZOOKEEPER, *servers)
+    assert (loss.lost, [*loss.doubted], plan({ZOOKEEPER: servers})[1].unstarted) == ([], ["a"], {ZOOKEEPER: ["a"]})
+    assert reinit(ZOOKEEPER, *servers)[1].set_aside == {ZOOKEEPER: ["a"]}
+    _turns, orders, refused = plan({ZOOKEEPER: servers}, "restore", survivor="a")
+    assert (orders.sources, refused) == ({ZOOKEEPER: "a"}, "")
+    assert "a (zxid 0x100000009) would replace that of b (zxid 0x100000046, serving)" in orders.costs[0]
+
+
+def test_no_quorum_starts_beside_a_possible_survivor_that_runs():
+    newer = server("down", [EPOCH + 3, 900], [EPOCH + 70, 950])
+    assert (
+        "a runs, and may have"
+        in plan({ZOOKEEPER: [server("none", [EPOCH + 5, 100], [EPOCH + 9, 800]), newer, newer]})[2]
+    )
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "named", "source"),
+    [((7, 1), (7, 0), "a", "b"), ((7, 1), (6, 0), "", "a"), ((7, 1), (6, 0), "b", "b"), ((7, 0), (6, 0), "b", "a")],
+)
+def test_the_source_is_the_newest_survivor_with_the_fewest_holes(first, second, named, source):
+    looks = {host: holder(SCHEDULER, "none", at, holes=holes) for host, (at, holes) in zip("ab", (first, second))}
+    assert restoring.choose_source(losses.judge_ensemble(SCHEDULER, looks, GROUP), looks, named) == source
+
+
+def test_a_lone_server_with_data_only_in_memory_is_restarted_only_by_hand():
+    looks, groups = {ZOOKEEPER: {"a": holder(ZOOKEEPER, "standalone", damaged="/data/log.*")}}, {ZOOKEEPER: ["a"]}
+    [row] = rows = states.plan(looks, groups, "", {ZOOKEEPER: "requested"})
+    recovery.plan_recovery(rows, looks, groups, "", recovery.Request())
+    assert (row["state"], "No backup" in row["reason"]) == ("refused", True)
+    assert row["reason"].endswith("To accept the loss, run systemctl restart zookeeper on a.")
+
+
+def test_the_plan_gets_plain_data_from_ansible(monkeypatch):
+    given = []
+    monkeypatch.setattr(states, "plan", lambda looks, *_more: given.append(looks[MASTER]["a"]["daemons"]) or [])
+    variables = {"hosts": {"a": {"ansible_facts": {f"aurora_cluster_{MASTER}": holder(MASTER)}}}, "plan": cluster_plan}
+    call = "{{ plan(hosts, {'mesos_master': ['a']}, ['a'], ['mesos_master']).to_do }}"
+    Templar(variables=variables).template(trust_as_template(call))
+    assert list(map(type, given)) == [dict]

@@ -1,0 +1,66 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""A step that the operator is advised to take. It is data until it is printed, with a command that a shell runs as it is."""
+
+from __future__ import annotations
+
+import shlex
+from dataclasses import dataclass, field
+
+from ansible import constants, context
+
+# The options of this command that the next command needs too, by Ansible's name for them.
+REPEATED = {
+    "remote_user": "--user",
+    "private_key_file": "--private-key",
+    "vault_ids": "--vault-id",
+    "vault_password_files": "--vault-password-file",
+    "ask_vault_pass": "--ask-vault-pass",
+    "ask_pass": "--ask-pass",
+    "become_ask_pass": "--ask-become-pass",
+}
+
+
+def list_repeated_options() -> list[str]:
+    """Return this command's options that select the cluster and log in. Of -e, only files are repeated, because a value may be a password."""
+    words = []
+    sources = list(context.CLIARGS.get("inventory") or ())
+    for source in sources if sources != list(constants.DEFAULT_HOST_LIST) else []:
+        words += ["-i", source]
+    for given in context.CLIARGS.get("extra_vars") or ():
+        if given.startswith("@"):
+            words += ["-e", given]
+    for name, option in REPEATED.items():
+        values = context.CLIARGS.get(name) or ()
+        if values is True:
+            words.append(option)
+            continue
+        for value in [values] if isinstance(values, str) else values:
+            words += [option, value]
+    return words
+
+
+def write_command(playbook: str, *more: str, **variables: str) -> str:
+    words = ["ansible-playbook", *list_repeated_options(), f"aurora.cluster.{playbook}", *more]
+    for name, value in variables.items():
+        words += ["-e", f"{name}={shlex.quote(value)}"]  # Ansible splits the value at blanks once more
+    return f"Run: {shlex.join(words)}"
+
+
+@dataclass
+class Step:
+    """A playbook to run, something to do to a unit by hand, or only words."""
+
+    text: str
+    playbook: str = ""
+    variables: dict[str, str] = field(default_factory=dict)
+    hosts: list[str] = field(default_factory=list)  # for --limit, or where to run systemctl
+    systemctl: str = ""  # a verb and a unit
+
+    def __str__(self) -> str:
+        if self.systemctl:
+            return f"{self.text} run systemctl {self.systemctl} on {', '.join(self.hosts)}."
+        if self.playbook:
+            limit = ["--limit", ",".join(self.hosts)] if self.hosts else []
+            return f"{self.text} {write_command(self.playbook, *limit, **self.variables)}"
+        return self.text

@@ -1,0 +1,19 @@
+---
+# Before the entry points service and restart of an ensemble, where no plan has given the member an order.
+- name: Check the controller's secrets
+  ansible.builtin.include_role:
+    name: aurora.cluster._common
+    tasks_from: check_secrets
+  when: _common_witnesses is undefined
+
+- name: Inspect the member's data
+  aurora.cluster.component_facts:
+    role: "{{ _common_role }}"
+  check_mode: false
+
+- name: Refuse a start or a stop that would lose data
+  ansible.builtin.fail:
+    msg: "{{ __danger }}"
+  vars:
+    __danger: "{{ hostvars | aurora.cluster._service_danger(groups, _common_role, inventory_hostname, _common_restart | default(false)) }}"
+  when: __danger | length > 0
