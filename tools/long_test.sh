@@ -5,7 +5,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-parts=(layouts embedded exoscale hosts partial roles sources default secured grow drain ha aurora shop outages fresh)
+parts=(states layouts embedded exoscale hosts partial roles sources default secured grow drain ha aurora shop outages fresh)
 [ "$#" -gt 0 ] || { printf '%s\n' "${parts[@]}"; exit; }
 part=$1
 [[ " ${parts[*]} " = *" $part "* ]] || { echo "long-$part: there is no such part. The parts are: ${parts[*]}" >&2; exit 2; }
@@ -20,6 +20,7 @@ record() { tools/records.py "long-$part" "$@"; }
 # shellcheck disable=SC2016 # the inner shell's variable
 case "$part" in
   outages) PYTHONPATH=collections:tests:tests/support:tools exec python -m outages "${rounds[@]}" ;; # each round has its own record
+  states) record sh -ec 'PYTHONPATH=collections:tests/support python -m ensembles; pytest -m system tests/system/compare_elections.py' ;;
   layouts) record pytest --numprocesses 2 --dist loadgroup -m operation tests/layouts ;;
   embedded) record sh -ec 'for tests in embedded/*/tests; do pytest -m slow "$tests"; done' ;;
   aurora) record sh -ec 'pytest embedded/aurora/tests/compare_with_upstream.py; tools/molecule.sh aurora' ;;

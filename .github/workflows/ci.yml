@@ -48,7 +48,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [layouts, embedded, exoscale, hosts, partial, roles, sources, default, secured, grow, drain, ha, aurora, shop, outages, fresh]
+        part: [states, layouts, embedded, exoscale, hosts, partial, roles, sources, default, secured, grow, drain, ha, aurora, shop, outages, fresh]
     container: *debian
     steps:
       - *git

@@ -39,7 +39,9 @@ def state(unit: str) -> dict[str, str]:
         "ExecMainStatus": "0",
         "NRestarts": "0",
         "MainPID": str(known.get("pid", 0)),
-        "ActiveEnterTimestampMonotonic": str(known.get("since", 0)),
+        "ActiveEnterTimestampMonotonic": "1"
+        if daemons.noted("hangs", os.uname().nodename)
+        else str(known.get("since", 0)),
     }
 
 

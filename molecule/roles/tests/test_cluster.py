@@ -8,6 +8,8 @@ from __future__ import annotations
 
 import contextlib
 import json
+import re
+import shlex
 import shutil
 import subprocess
 import sys
@@ -17,6 +19,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
+from balancer import KazooClient
 from conftest import MACHINES, NAMES, REACH, ask_zookeepers, read_play, read_samples, read_starts, write
 from leaders import Daemons, Watch, wait_for
 from scenario import PLAIN, ROOT, Run
@@ -179,6 +182,55 @@ def test_a_member_that_is_down_starts_first_and_the_leader_restarts_last(run_job
     run = run_job("masters.yml")
     assert (run.status, sorted(NAMES, key=read_starts("mesos-master").get)) == (0, [down, follower, leader]), run.said
     wait_for("the same tasks", lambda: masters.read_state()[0] == tasks)
+
+
+CUT_TRANSACTION = """
+import pathlib, struct
+for log in pathlib.Path("/var/lib/zookeeper/version-2").glob("log.*"):
+    data, at = log.read_bytes(), 16
+    while at + 12 <= len(data) and (length := struct.unpack_from(">8xi", data, at)[0]):
+        if b"/kept/10" in data[at : at + length + 13]:
+            log.write_bytes(data[:at] + data[at + length + 13 :])
+        at += length + 13
+"""
+
+
+@contextlib.contextmanager
+def connect_to(name):
+    client = KazooClient(f"{MACHINES.addresses[name]}:2181", timeout=60)
+    client.start(200)
+    with contextlib.closing(client):
+        yield client
+        client.stop()
+
+
+def test_a_stopped_server_with_a_gap_gets_one_verdict_and_a_way_out():
+    def play(*words):
+        return MACHINES.play(*words, cwd=CHECKOUT, timeout=3600, **ENVIRONMENT)
+
+    broken = next(name for name, mode in ask_zookeepers().items() if mode == "follower")
+    with connect_to(broken) as client:
+        for number in range(21):
+            client.create(f"/kept/{number}", makepath=True)
+    MACHINES.machine(broken).check_output("systemctl stop zookeeper && python3 -c %s", CUT_TRANSACTION)
+    write(CHECKOUT / "inventory/group_vars/all/tick.yml", "zookeeper_tick_time: 2500\n")
+    verdicts = set()
+    for playbook in ("aurora.cluster.site", "cluster.yml"):
+        run = play(playbook)
+        verdict = re.search(rf"zookeeper on {broken}: would start .*? Run: ansible-playbook (.*?reinit=\w+)", run.words)
+        assert (run.status, run.changes, bool(verdict)) == (2, {}, True), run.said
+        verdicts.add(verdict.group(0, 1))
+    [(_text, command)] = verdicts
+    for words in (shlex.split(command), ["cluster.yml"], ["aurora.cluster.hello_world"]):
+        run = play(*words)
+        assert run.status == 0, run.said
+    for name in NAMES:
+        with connect_to(name) as client:
+            assert len(client.get_children("/kept")) == 21
+        journal = MACHINES.machine(name).check_output(
+            "journalctl --unit=zookeeper | grep 'tickTime set to' | tail -n 1"
+        )
+        assert journal.endswith("2500")
 
 
 def test_the_sample_of_each_readme_runs_as_printed(run_job):

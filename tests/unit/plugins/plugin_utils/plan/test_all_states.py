@@ -1,0 +1,34 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Each small state of an ensemble goes through each operation, and breaks no safety rule. `make long-states` has more states."""
+
+from __future__ import annotations
+
+import pytest
+from ensembles import rules, truth
+
+each_ensemble = pytest.mark.parametrize("component", truth.KINDS)
+
+
+@each_ensemble
+@pytest.mark.parametrize("size", [1, 2, 3])
+def test_no_state_breaks_a_rule(component, size):
+    assert rules.list_faults(truth.list_worlds(component, size)) == []
+
+
+@each_ensemble
+def test_no_drawn_state_of_five_members_breaks_a_rule(component):
+    assert rules.list_faults(truth.list_worlds(component, 5, sample=15)) == []
+
+
+@each_ensemble
+@pytest.mark.parametrize("second", ["behind", "unreadable"])
+def test_a_choice_between_two_survivors_breaks_no_rule(component, second):
+    assert list(rules.check_world(truth.make_world(component, second, "stopped", *["emptied"] * 3))) == []
+
+
+def test_a_wrong_clock_breaks_no_rule():
+    worlds = truth.list_worlds(truth.ZOOKEEPER, 3, wrong_clock=True)
+    assert (
+        rules.list_faults({name: world for name, world in worlds.items() if all(map(rules.is_intact, world.members))})
+        == []
+    )
