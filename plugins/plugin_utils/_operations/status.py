@@ -157,7 +157,10 @@ def _list_idle(state: Mapping) -> list[tuple[str, str]]:
         if counts := [f"{waiting[name]} {words}" for name, words in WAITING.items() if waiting.get(name)]:
             found.append(("Waiting", f"{', '.join(counts)}. aurora job status JOB shows why"))
     if drained := sorted(agent["name"] for agent in state["agents"] if agent.get("drained")):
-        found.append(("Drained", f"{join_names(drained)}. A drained agent gets no tasks until aurora.cluster.undrain"))
+        words = f"{join_names(drained)}. A drained agent gets no tasks until aurora.cluster.undrain"
+        if busy := sorted({task["agent"] for task in state["tasks"]} & {*drained}):
+            words += f". Tasks still run on {join_names(busy)}: aurora.cluster.drain finishes the drain"
+        found.append(("Drained", words))
     return found
 
 
