@@ -207,7 +207,8 @@ def test_a_replica_ends_at_a_failed_write_and_recovers(root, program, zookeeper,
 
 def test_a_replica_ends_at_a_failed_deletion_and_recovers(root, program, zookeeper, tmp_path):
     def start(name):
-        return program(name, "ReplicatedLog", tmp_path / name, zookeeper, f"/deletion_{os.getpid()}")
+        node = f"/deletion_{os.getpid()}"
+        return program(name, "ReplicatedLog", tmp_path / name, zookeeper, node, GLOG_minloglevel="2")  # only errors
 
     a, b = (start(initialize(root, tmp_path / name).name) for name in "ab")
     assert a.ask("elect") == "elected"
