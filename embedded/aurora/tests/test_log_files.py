@@ -184,6 +184,17 @@ def test_logs_keep_clear_of_a_quota_that_mesos_enforces(tmp_path, monkeypatch, f
         assert (tmp_path / "0" / name).exists() == is_early
 
 
+@pytest.mark.parametrize(("flag", "is_enforced"), [("1", True), ("false", False)])
+def test_flags_of_the_quota_may_be_in_files(tmp_path, monkeypatch, flag, is_enforced):
+    lines = []
+    for name, value in {"ENFORCE_CONTAINER_DISK_QUOTA": flag, "ISOLATION": "disk/du"}.items():
+        (tmp_path / name).write_text(value)
+        lines.append(f'MESOS_{name}="file://{tmp_path / name}"')
+    (tmp_path / "settings").write_text("\n".join(lines))
+    monkeypatch.setattr(mesos_quota, "SETTINGS", [tmp_path / "settings"])
+    assert mesos_quota.is_enforced() == is_enforced
+
+
 def test_log_keeps_its_end_when_other_files_take_its_room(tmp_path):
     disk = Disk(tmp_path, 0, room=10 * ROOM)
     disk.write(number_lines(0, 20_000).encode())

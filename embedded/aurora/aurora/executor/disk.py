@@ -13,6 +13,7 @@ from pathlib import Path
 from ..common.sandbox_files import DROPPED
 from .log_files import DISK_BLOCK, LOGS
 from .runner import Runner
+from .sandbox import Sandbox
 
 DISK_INTERVAL = 60  # seconds between two measurements of a sandbox
 LOG_INTERVAL = 1  # and of only its logs, which can fill a disk in less time
@@ -48,8 +49,19 @@ def measure_room(runner: Runner) -> Counter[str]:
     sizes = measure_files(runner)
     room = runner.given.job.task.resources.disk - sizes.total()
     if room >= 0:  # a task that fails keeps its logs, which may tell why
-        runner.output.files.set_room(room)
+        logs = runner.output.files
+        logs.set_room(room - measure_overhead(runner.sandbox) if logs.has_quota else room)
     return sizes
+
+
+def measure_overhead(sandbox: Sandbox) -> int:
+    """Return the bytes that only Mesos' quota counts: directories, and the executor's own program and output."""
+    paths = [path for place in sandbox.places for _top, path, is_directory in list_entries(place) if is_directory]
+    total = 0
+    for path in [*paths, *map(str, sandbox.run.glob("*"))]:
+        with contextlib.suppress(OSError):
+            total += os.lstat(path).st_blocks * 512
+    return total
 
 
 def measure_files(runner: Runner) -> Counter[str]:
@@ -60,7 +72,9 @@ def measure_files(runner: Runner) -> Counter[str]:
     sizes, seen, logs = Counter[str](), set(), runner.output.files
     for place in runner.sandbox.places:
         prefix = "" if place == runner.sandbox.path else "/"  # the other place has the changes to an image
-        for top, path in list_files(place):
+        for top, path, is_directory in list_entries(place):
+            if is_directory:
+                continue
             # With the lock, a log cannot be dropped between the two questions.
             with contextlib.suppress(OSError), logs.lock if top == LOGS else contextlib.nullcontext():
                 info = os.lstat(path)
@@ -73,14 +87,13 @@ def measure_files(runner: Runner) -> Counter[str]:
     return sizes
 
 
-def list_files(place: Path) -> Iterator[tuple[str, str]]:
-    """Yield the name of the top entry and the path of each file, without following links."""
+def list_entries(place: Path) -> Iterator[tuple[str, str, bool]]:
+    """Yield the name of the top entry, the path, and whether it is a directory. Links are not followed."""
     left = [("", str(place))]
     while left:
         top, directory = left.pop()
         with contextlib.suppress(OSError), os.scandir(directory) as entries:  # it may be gone meanwhile
             for entry in entries:
-                if entry.is_dir(follow_symlinks=False):
+                if is_directory := entry.is_dir(follow_symlinks=False):
                     left.append((top or entry.name, entry.path))
-                else:
-                    yield top or entry.name, entry.path
+                yield top or entry.name, entry.path, is_directory

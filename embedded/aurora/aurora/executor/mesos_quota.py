@@ -18,6 +18,15 @@ def is_enforced() -> bool:
         with contextlib.suppress(OSError):
             text = path.read_text(errors="replace")
             flags = {name.lower(): value.strip(" \t\"'") for name, value in ASSIGNMENT.findall(text)}
-            isolators = {name.strip() for name in flags.get("isolation", "").split(",")}
-            return flags.get("enforce_container_disk_quota") in ("true", "1") and bool(isolators & DISK_ISOLATORS)
+            isolators = {name.strip() for name in read_flag(flags, "isolation").split(",")}
+            is_asked = read_flag(flags, "enforce_container_disk_quota") in ("true", "1")
+            return is_asked and bool(isolators & DISK_ISOLATORS)
     return False
+
+
+def read_flag(flags: dict[str, str], name: str) -> str:
+    """Mesos reads a value that begins with file:// from that file."""
+    value = flags.get(name, "")
+    if value.startswith("file://"):
+        return Path(value.removeprefix("file://")).read_text(errors="replace").strip()
+    return value
