@@ -8,7 +8,7 @@ bugfixes:
   - >-
     cloudstack_instances - a failed start no longer uses up a disk of the account's limit. The machine stays stopped, and the next run starts it.
     If the machine never ran, it gets the configured offering first.
-  - cloudstack_instances - ``state=absent`` also destroys a machine that a killed run left without tags.
+  - cloudstack_instances - ``state=absent`` also destroys a machine that a killed run left without tags, if the machine never ran.
   - cloudstack_instances - with ``port_forward``, a new cluster uses the source NAT address of the destroyed one, and acquires no second address.
   - cloudstack_instances, cloudstack inventory - a domain administrator can name a project without being a member.
   - instances_cloudstack, instances_exoscale - the old host key of an address is also removed if the new machine fails to start.

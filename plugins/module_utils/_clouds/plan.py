@@ -253,8 +253,8 @@ def make_removal(names, machines, cluster):
     plan = Plan()
     machines = [machine for machine in machines if machine.state != GONE]
     for machine in machines:
-        # A killed run has given no tag. With the tag of its groups, somebody has taken the machine out of the cluster.
-        interrupted = is_untagged(machine, cluster) and ROLE_TAG not in machine.tags
+        # A run tags a machine before it starts the machine. Somebody may have removed the tags of any other, to keep it.
+        interrupted = is_untagged(machine, cluster) and machine.never_ran and not machine.tags
         if (is_ours(machine, cluster) or interrupted) and (names is None or machine.name in names):
             plan.steps.append(Step(str(machine), "destroy", machine))
     plan.warnings = _left_over(machines, cluster, {step.machine.name for step in plan.steps})

@@ -107,6 +107,8 @@ class Run:
         wishes = self.params["machines"]
         names = None if wishes is None else {wish["name"] for wish in wishes}
         machines = self.machines(names)
+        if any(is_untagged(machine, self.cluster) for machine in machines):
+            machines = self.mark_unstarted(machines)
         plan = make_removal(names, machines, self.cluster)
         if plan.problems:
             raise Problems(plan.problems)

@@ -306,12 +306,13 @@ def test_nothing_secret_is_told(run, double):
     assert "Check the API key" in result["msg"]
 
 
-@pytest.mark.usefixtures("expunging")
-def test_destroy_removes_the_untagged_machine_of_a_killed_run(run, double):
-    double.cloud.faults.append(Fault("createTags", name="a"))
-    assert run(**wish("a"))["failed"]
-    done = run(**wish(state="absent") | {"machines": None})
-    assert (done["destroyed"], done["warnings"], names(double), names(double, "keypair")) == (["a"], [], [], [])
+@pytest.mark.parametrize("state", ["Running", "Stopped"])
+def test_destroy_keeps_a_machine_that_ran_and_whose_tags_were_removed(run, double, state):
+    run(**wish("a", "kept"))
+    double.machine("kept").update(tags=[], state=state)
+    done = run(cluster="blue", state="absent")
+    assert (done["destroyed"], double.machine("kept")["state"]) == (["a"], state)
+    assert "lost its tag" in done["warnings"][0]
 
 
 def test_destroy_keeps_untagged_machines_that_no_killed_run_of_the_cluster_left(run, double):

@@ -62,6 +62,16 @@ def kill(run, double, monkeypatch):
     return kill
 
 
+@pytest.mark.usefixtures("expunging")
+def test_destroy_removes_the_untagged_machine_of_a_killed_run(run, kill, double):
+    run(**wish("a"))
+    assert kill(1, **wish("a", "b"))
+    assert double.machine("b")["tags"] == []
+    assert run(check_mode=True, **removal())["destroyed"] == ["a", "b"]
+    done = run(**removal())
+    assert (done["destroyed"], done["warnings"], names(double), names(double, "keypair")) == (["a", "b"], [], [], [])
+
+
 def test_an_existing_machine_that_fails_to_start_stays(run, double):
     double.add_machine("big", offering="Huge", state="Stopped", tags={"aurora_cluster": "blue"})
     assert run(cluster="blue", machines=[machine("big", offering="Huge")])["failed"]
