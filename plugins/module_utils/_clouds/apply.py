@@ -79,7 +79,7 @@ class Apply:
         for step in [step for step in steps if step.action == "destroy"]:
             self._start(step, "destroyed", self._provider.destroy, step.machine)
         # A name, an address and a place within the quota are free once the machine that had them is gone.
-        if self._jobs and any(step.action == "deploy" for step in steps):
+        if self._jobs and any(step.is_new for step in steps):
             self._wait()
         for step in steps:
             if step.action == "deploy":

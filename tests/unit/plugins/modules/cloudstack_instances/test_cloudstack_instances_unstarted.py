@@ -6,7 +6,7 @@ from __future__ import annotations
 import pytest
 from doubles.cloudstack import Fault
 from doubles.cloudstack.limits import VOLUMES, set_limit
-from doubles.cloudstack.wishes import machine, writes
+from doubles.cloudstack.wishes import machine, names, writes
 
 CHANGE = "changeServiceForVirtualMachine"
 
@@ -76,3 +76,14 @@ def test_a_member_is_not_purged_for_a_successor_that_never_ran(run, double):
     double.add_machine("old", tags={"aurora_cluster": "blue", "aurora_role": "zookeeper"})
     run(**one(offering="Huge", groups=["zookeeper"]))
     assert "old: `purge` would destroy this machine" in run(purge=True, **one(groups=["zookeeper"]))["msg"]
+
+
+@pytest.mark.usefixtures("expunging")
+def test_a_retry_waits_for_the_room_that_purge_frees(run, double):
+    double.add_machine("old", tags={"aurora_cluster": "blue"})
+    double.cloud.faults.append(Fault("startVirtualMachine"))
+    assert run(**one())["failed"]
+    double.cloud.seconds["destroyVirtualMachine"] = 0.3
+    present = {}
+    double.server.intercept = lambda command, _params: present.update({command: names(double)})
+    assert run(purge=True, **one())["started"] == present["startVirtualMachine"] == ["a"]
