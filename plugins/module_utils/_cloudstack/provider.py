@@ -36,6 +36,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.names i
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.public_access import NOT_WISHED, PublicAccess
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.templates import describe_foreign_origin
 from ansible_collections.aurora.cluster.plugins.module_utils._cloudstack.unstarted import (
+    describe_other_root_disk,
     has_blank_disks,
     needs_offering,
 )
@@ -95,6 +96,7 @@ class CloudStackProvider(provider.Provider):
         )
         self.scope = {}
         self.keys = self.group = self.public = None
+        self._disks: list[dict] = []  # listed only if a machine is stopped
 
     def prepare(self):
         cluster = self.params["cluster"]
@@ -164,6 +166,8 @@ class CloudStackProvider(provider.Provider):
                 origin := describe_foreign_origin(step.machine, step.wanted.wish["foreign_templates"])
             ):
                 self.warnings.append(origin)
+            if step.machine and (disk := describe_other_root_disk(step.machine, step.wanted, self._disks)):
+                self.warnings.append(disk)
         self.warnings += [
             f"Keeping {text}" for text in warned.describe(" unchanged, but a new machine would be refused")
         ]
@@ -237,7 +241,7 @@ class CloudStackProvider(provider.Provider):
 
     def find_unstarted(self, stopped: list[Machine]) -> set[str]:
         try:
-            disks = rows(self.client.list("listVolumes", **self.scope))
+            self._disks = rows(self.client.list("listVolumes", **self.scope))
         except CloudStackError as error:
             if not error.refused:
                 raise
@@ -246,7 +250,7 @@ class CloudStackProvider(provider.Provider):
                 f"Cannot tell whether {names} ever ran, so offerings and known host keys stay. {error}"
             )
             return set()
-        return {machine.id for machine in stopped if has_blank_disks(machine, disks)}
+        return {machine.id for machine in stopped if has_blank_disks(machine, self._disks)}
 
     def start_first(self, machine: Machine, wanted: provider.Wanted) -> Job:
         if needs_offering(machine, wanted):

@@ -22,3 +22,17 @@ def needs_offering(machine: Machine, wanted: Wanted) -> bool:
     if text(machine.row.get("serviceofferingid")) != text(wanted.wish["offering"]["id"]):
         return True
     return any(integer(machine.row.get(detail.lower())) != value for detail, value in wanted.wish["size"].items())
+
+
+def describe_other_root_disk(machine: Machine, wanted: Wanted, disks: list[dict]) -> str:
+    """Return a warning if `root_disk` has changed since the failed start, or ""."""
+    configured = wanted.wish["root_disk"]
+    for disk in disks if machine.never_ran and configured else ():
+        is_root = text(disk.get("virtualmachineid")) == machine.id and str(disk.get("type")).upper() == "ROOT"
+        size = (integer(disk.get("size")) or 0) // 1024**3
+        if is_root and size not in (0, configured):
+            return (
+                f"{machine} keeps the root disk of its first attempt (actual: {size} GB; configured: {configured} GB). "
+                "For another size, use a different name and set `purge`."
+            )
+    return ""

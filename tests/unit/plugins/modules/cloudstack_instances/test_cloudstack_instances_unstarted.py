@@ -87,3 +87,9 @@ def test_a_retry_waits_for_the_room_that_purge_frees(run, double):
     present = {}
     double.server.intercept = lambda command, _params: present.update({command: names(double)})
     assert run(purge=True, **one())["started"] == present["startVirtualMachine"] == ["a"]
+
+
+def test_a_retry_warns_that_the_root_disk_keeps_its_size(run, double):
+    run(**one(offering="Huge", root_disk=100))
+    assert run(check_mode=True, **one(root_disk=100))["warnings"] == []
+    assert "(actual: 100 GB; configured: 20 GB)" in run(**one(root_disk=20))["warnings"][0]
