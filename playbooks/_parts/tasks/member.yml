@@ -6,7 +6,7 @@
     - name: Update the member
       ansible.builtin.include_role:
         name: aurora.cluster.{{ _run_component }}
-        tasks_from: "{{ '_ordered' if _run_component in 'ensembles' | aurora.cluster._components else __member_step }}"
+        tasks_from: "{{ '_ordered.yml' if _run_component in 'ensembles' | aurora.cluster._components else __member_step }}"
         rolespec_validate: false # preflight has
       vars:
         __member_step: "{{ '_turn' if _run_step | default('main') == 'main' else _run_step }}"
