@@ -59,6 +59,9 @@ def find_way_out(component: str, host: str, looks: Looks, group: list[str]) -> S
         return advise_reinit(host, [component])
     are_too_few = len(group) <= count_quorum(component, looks, group)
     if looks[host]["answer"] and (are_too_few or any(list_expired(component, seen) for seen in looks.values())):
-        text = "It cannot copy the state now. To rely on the disks of the other members, and get the next step from aurora.cluster.status,"
+        choice = "To rely on the disks of the other members"
+        if not set(loss.survivors).intersection(list_holders(component, looks, group)):
+            choice = "No other disk is known to have all of its data, so read out what you need. To accept the loss"
+        text = f"It cannot copy the state now. {choice}, and get the next step from aurora.cluster.status,"
         return Step(text, hosts=[host], systemctl=f"stop {unit}")
     return REPAIR_OTHERS
