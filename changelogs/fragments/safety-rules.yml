@@ -5,5 +5,6 @@ bugfixes:
   - Playbooks and roles no longer restart a member that has the last copy of its data in memory.
   - site - restart members that hang before anything waits for their quorum, and start the other ZooKeeper servers beside one with a gap.
   - restore - prefer a survivor whose log has no holes.
+  - site - with ``--limit``, do not start a ZooKeeper server that may have another history than the servers outside the run.
 minor_changes:
   - status - print ``restore`` without the confirmation. That run shows which state would replace which, and the holes of the source.

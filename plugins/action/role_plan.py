@@ -19,7 +19,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.client_ports import cuts_off_ensembles
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.first_start import explain_unseen_servers
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import is_new_ensemble
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import is_new_ensemble, judge_ensemble
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.own_play import (
     Play,
     list_batches,
@@ -27,6 +27,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.own_play impo
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import is_confirmed
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.ways_out import CHOOSE_HISTORY
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.role_machine import (
     build_questions,
     judge_machine,
@@ -124,6 +125,7 @@ class ActionModule(ComponentAction):
             "look": self.inspect_host,
             "peer": self.inspect_peer,
             "first_start": self.judge_first_start,
+            "compare": self.compare_histories,
             "plan": self.make_plan,
             "order": self.order_turns,
         }
@@ -204,6 +206,14 @@ class ActionModule(ComponentAction):
             Display().warning(warning)
         looks = [plain(find_look(task_vars, role)), *(peer["seen"] for peer in peers if "seen" in peer)]
         return {"is_new": is_new_ensemble(looks, task_vars["groups"][role])}
+
+    def compare_histories(self, role: str, task_vars: Values) -> Values:
+        host, peers = task_vars["inventory_hostname"], plain(task_vars["_common_outsiders"]["results"])
+        looks = {peer["__peer"]: peer["seen"] for peer in peers if "seen" in peer}
+        looks[host] = plain(find_look(task_vars, role))
+        if doubt := judge_ensemble(role, looks, plain(task_vars["groups"][role])).doubted.get(host):
+            raise AnsibleActionFail(f"{host}: {role} was not started, because it {doubt}. {CHOOSE_HISTORY}")
+        return {}
 
     def make_plan(self, role: str, task_vars: Values) -> Values:
         hostvars, groups = task_vars["hostvars"], dict(task_vars["groups"])

@@ -21,9 +21,10 @@ options:
     description:
       - V(check) checks the host's group and variables, V(look) inspects the host, and V(peer) inspects another member of its ensemble.
       - V(first_start) decides without a plan whether a ZooKeeper ensemble is new.
+      - V(compare) fails if a ZooKeeper server may have another history than the servers outside the run.
       - V(plan) makes the plan, and V(order) divides the members into batches.
     type: str
-    choices: [check, look, peer, first_start, plan, order]
+    choices: [check, look, peer, first_start, compare, plan, order]
     required: true
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes

@@ -104,3 +104,16 @@ def test_an_entry_point_without_a_plan_leaves_only_the_server_with_a_gap_alone(c
     after = list_processes(cluster)
     assert "zookeeper on zk3: would start without some of its data" in done.stdout
     assert ("zk2" in after, after.get("zk3")) == (True, before.get("zk3"))
+
+
+@pytest.mark.operation
+@pytest.mark.parametrize(("moment", "starts"), [(1, True), (2, False)])
+def test_a_limited_run_starts_only_a_server_with_the_history_of_the_others(cluster, moment, starts):
+    bring_into(cluster, ["runs", "runs", "stopped"])
+    moments = {"zk1": 1, "zk2": 1, "zk3": moment}
+    logs = {host: base64.b64encode(pack_log((2, time))).decode() for host, time in moments.items()}
+    script = f"echo {{{{ logs[inventory_hostname] }}}} | base64 -d >{DATA}/log.2; chown -R zookeeper: {DATA}"
+    list_processes(cluster, script, logs=logs)
+    done = cluster.play("zookeeper", Run("--limit zk3"))
+    assert ("has another history" in done.stdout + done.stderr) != starts
+    assert (done.returncode == 0, "zk3" in list_processes(cluster)) == (starts, starts)

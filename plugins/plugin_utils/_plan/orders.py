@@ -50,6 +50,7 @@ class Order:
     """The parts of a turn, in their sequence. Members that have their turn together finish each part together."""
 
     halts: str = ""  # an error
+    compares_with: list[str] = field(default_factory=list)  # servers whose histories the plan has not seen
     gate: Gate | None = None
     stops: bool = False
     sets_aside: bool = False
@@ -122,6 +123,17 @@ def _start_stopped_first(rows: Rows, orders: Mapping[str, Order], looks: Looks) 
         orders[row["host"]].awaits_leader = True
 
 
+def _compare_before_start(rows: Rows, orders: Mapping[str, Order], looks: Looks, group: list[str]) -> None:
+    """Let no ZooKeeper server join a majority that --limit hides. That majority may have begun another history."""
+    unseen = [host for host in group if host not in looks]
+    if len(unseen) < majority(len(group)):
+        return
+    for row in rows:
+        order = orders[row["host"]]
+        if row["turn"] == TURN_START and get_history(looks[row["host"]]).last and not order.stays_stopped:
+            order.compares_with = unseen
+
+
 def _wait_for_no_hanging(
     component: str, rows: Rows, orders: Mapping[str, Order], looks: Looks, group: list[str]
 ) -> None:
@@ -163,6 +175,7 @@ def finish_plan(
             _wait_for_no_hanging(component, own, orders, members, group)
             if component == "zookeeper":
                 _start_stopped_first(own, orders, members)
+                _compare_before_start(own, orders, members, group)
         for row in own:
             row["order"] = vars(orders[row["host"]])
     return recovery

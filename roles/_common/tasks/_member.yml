@@ -6,6 +6,10 @@
     msg: "{{ _common_order.halts }}"
   when: _common_order.halts | length > 0
 
+- name: Compare the history with the servers outside this run
+  ansible.builtin.include_tasks: "{{ role_path }}/../_common/tasks/_other_histories.yml"
+  when: _common_order.compares_with | length > 0
+
 - name: Check that the other members can maintain quorum
   ansible.builtin.include_role:
     name: aurora.cluster._common
