@@ -63,7 +63,7 @@ def _seen(hostvars: Mapping, host: str, component: str) -> dict:
 
 
 def _version(seen: dict) -> str:
-    """Return the version of a component's own program, which is the first of those that it needs."""
+    """Return the version of a component's own program, which is the first program that it needs."""
     for program in seen.get("wanted", {}).get("programs", [])[:1]:
         if "directory" in program:
             digits, name = (seen[what][program["directory"]] for what in ("archives", "archive_names"))
@@ -113,7 +113,7 @@ def agents(state: Mapping) -> list[tuple]:
 
 
 def _few_machines(rows: list[tuple]) -> list[tuple]:
-    """Return a row for each machine. In a large cluster, those that run and have the same role share one, so that the others are seen."""
+    """Return a row for each machine. In a large cluster, running machines with the same role share a row, so that the others are seen."""
     alike = Counter((state, role) for _host, _address, state, role in rows)
     shared = [
         (state, role)
@@ -124,7 +124,7 @@ def _few_machines(rows: list[tuple]) -> list[tuple]:
 
 
 def _few_agents(state: Mapping) -> list[tuple]:
-    """Return a row for each agent. In a large cluster, all that take tasks share one, with their sums."""
+    """Return a row for each agent. In a large cluster, the agents that take tasks share a row, with their sums."""
     active = [agent for agent in state["agents"] if agent["active"]]
     if len(active) <= MANY:
         return agents(state)
@@ -294,7 +294,7 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
     """Return problems, advice, tables (title, head, rows), facts (name, text), the plan's lines, interfaces (name, URL), and all as text.
 
     machines, components, agents, routes and certificates have the same values by name, for scripts.
-    backups: those that are there, the newest last.
+    backups: the existing backups, the newest last.
     """
     groups = plain(groups)  # Ansible's lists evaluate all their items for each `in`
     looks, state = collect_looks(hostvars, groups), find_state(hostvars)
