@@ -51,7 +51,7 @@ def prepare(cluster: Cluster, story: Story) -> None:
     workload.start_jobs(cluster)
     require(lambda: find_problem(cluster), "before the round")
     # An alert that still fires from the last round could not fire for this one.
-    wait_until_right(lambda: "firing" if truth.list_alerts(cluster, cluster.monitors) else "", 60)
+    wait_until_right(lambda: "firing" if truth.list_alerts(cluster, cluster.monitors) else "", 180)
 
 
 def save_journals(cluster: Cluster, since: float) -> None:

@@ -136,6 +136,40 @@ def test_each_alert_fires_for_its_cause_alone(promtool, tmp_path):
     assert done.returncode == 0, done.stdout + done.stderr
 
 
+@pytest.mark.parametrize(
+    ("job", "scrapes", "firing", "quiet"),
+    [
+        pytest.param("cluster", "0000000000001" * 8, range(8, 104), range(8), id="a loop with rare answers"),
+        pytest.param("cluster", "100" * 20, range(24, 60), range(68, 120), id="a quick loop"),
+        pytest.param("cluster", "100000000" * 12, range(54, 108), range(8), id="a loop just below 2 minutes"),
+        pytest.param("cluster", "1111110" * 15, range(49, 105), range(8), id="a loop that mostly answers"),
+        pytest.param("cluster", "0" * 40, range(8, 40), range(44, 120), id="an outage that ends"),
+        pytest.param("cluster", "100000000", (), range(120), id="a slow restart"),
+        pytest.param("cluster", "111000" * 5, (), range(120), id="five restarts in a row"),
+        pytest.param("tasks", "100" * 40, (), range(120), id="a task"),
+    ],
+)
+def test_a_crash_loop_keeps_firing_and_a_restart_does_not_fire(promtool, tmp_path, job, scrapes, firing, quiet):
+    """Each digit is one scrape, and the daemon answers all later scrapes. Another daemon restarts once meanwhile."""
+    series = [
+        {"series": f'up{{job="{job}", instance="a:5051"}}', "values": " ".join(scrapes.ljust(120, "1"))},
+        {"series": 'up{job="cluster", instance="b:5051"}', "values": "1x30 0x6 1x90"},
+    ]
+    questions = [
+        {
+            "expr": 'count by (instance) (ALERTS{alertstate="firing"})',
+            "eval_time": f"{15 * scrape}s",
+            "exp_samples": [{"labels": '{instance="a:5051"}', "value": 1}] if scrape in firing else [],
+        }
+        for scrape in (*firing, *quiet)
+    ]
+    test = {"interval": "15s", "input_series": series, "promql_expr_test": questions}
+    cases = {"rule_files": [str(RULES)], "evaluation_interval": "15s", "tests": [test]}
+    (tmp_path / "cases.yml").write_text(yaml.safe_dump(cases))
+    done = promtool("test", "rules", tmp_path / "cases.yml")
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
 def test_every_alert_says_what_is_wrong_and_what_to_do():
     for group in yaml.safe_load(RULES.read_text())["groups"]:
         for rule in group["rules"]:
