@@ -40,3 +40,17 @@
         __problems: "{{ __aurora_cluster_status.problems }}"
       when: __problems | length > 0
       run_once: true
+
+    - name: Check the nightly backup
+      when: "'status_check_backup' | aurora.cluster._read"
+      run_once: true
+      block:
+        - name: Fail if the nightly backup has a problem
+          ansible.builtin.fail:
+            msg: "{{ __name }} is healthy, but its scheduled backup has a problem: {{ __aurora_cluster_status.backup_problem }}"
+          when: __aurora_cluster_status.backup_problem | length > 0
+
+        - name: Report that this computer has no backup timer
+          aurora.cluster.show:
+            lines: ["status_check_backup has checked nothing, because this computer has no backup timer for {{ __name }}."]
+          when: "'Backup timer' not in dict(__aurora_cluster_status.facts)"

@@ -1,0 +1,28 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The nightly backup fails `status` only on request. test_backup_timer.py shows which timers have a problem."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+import yaml
+from run_ansible import run_ansible
+
+ROOT = Path(__file__).parents[3]
+
+
+@pytest.mark.ansible
+@pytest.mark.parametrize(
+    ("option", "has_timer", "problem", "code"),
+    [("", True, "OVERDUE", 0), ("yes", True, "OVERDUE", 2), ("true", True, "", 0), ("true", False, "", 0)],
+)
+def test_a_backup_fails_the_status_on_request(tmp_path, option, has_timer, problem, code):
+    play = yaml.safe_load((ROOT / "playbooks/status.yml").read_text())[-1]
+    facts = [["Backup timer", problem or "runs daily"]] if has_timer else []
+    play["vars"]["__aurora_cluster_status"] = {"text": [], "problems": [], "facts": facts, "backup_problem": problem}
+    (tmp_path / "play.yml").write_text(yaml.safe_dump([play]))
+    done = run_ansible(["ansible-playbook", "-i", "one,", tmp_path / "play.yml", "-e", f"status_check_backup={option}"])
+    assert done.returncode == code, done.stdout + done.stderr
+    assert ("has a problem: OVERDUE" in done.stdout) == bool(code)
+    assert ("has checked nothing" in done.stdout) == (not has_timer)
