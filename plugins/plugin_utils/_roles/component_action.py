@@ -51,7 +51,7 @@ class ComponentAction(Action):
 
     def read_files(self, variables: RoleVariables, name: str) -> Files:
         """Return the files that a variable of a role lists."""
-        return plain(expand_files(variables[name], variables.lookup))
+        return plain(expand_files(variables[name], variables.look_up_quickly))
 
     def build_component(
         self, given: dict[str, Any], task_vars: dict[str, Any]

@@ -38,6 +38,11 @@ def _is_in_our_roles(place: str) -> bool:
     return Path(place).resolve().is_relative_to(ROLES.resolve())
 
 
+@functools.cache
+def _read_templates(role: str) -> dict[str, str]:
+    return {path.name: path.read_text(encoding="utf-8") for path in (ROLES / role).glob("templates/*.j2")}
+
+
 def prefer_users_files(variables: Mapping[str, Any]) -> dict[str, Any]:
     """Return the variables with the collection's roles last in the search path, because a user's file may have the name of a role's file."""
     return {**variables, "ansible_search_path": sorted(variables.get("ansible_search_path", []), key=_is_in_our_roles)}
@@ -50,6 +55,7 @@ class RoleVariables(Mapping[str, Any]):
     """
 
     def __init__(self, role: str, given: Mapping[str, Any], templar: Templar) -> None:
+        self._role = role
         place = str(ROLES / role)
         defaults, own = (
             {**read_role_files("_common", kind), **read_role_files(role, kind)} for kind in ("defaults", "vars")
@@ -89,6 +95,14 @@ class RoleVariables(Mapping[str, Any]):
             arguments["_common_secrets"] = secrets
         return self._templar.copy_with_new_env(available_variables={**self.all, **arguments}).evaluate_expression(call)
 
+    def look_up_quickly(self, plugin: str, term: str, **options: Any) -> Any:
+        """Return what `lookup` returns, but render the role's templates with the second engine, which compiles them once."""
+        text = _read_templates(self._role).get(term) if plugin == "ansible.builtin.template" else None
+        if text is None or options.get("template_vars") or not compile_template(text):
+            return self.lookup(plugin, term, **options)
+        # A template that ends with a block already has its last line break.
+        return str(render_template(text, self)).rstrip("\n") + "\n"
+
     def _ask_ansible(self, value: Any, templar: Templar) -> Any:
         if isinstance(value, str) and (named := REFERENCE.fullmatch(value)) and named[1] in self.all:
             return self[named[1]]
@@ -122,6 +136,7 @@ def preload(roles: Iterable[str]) -> None:
 
     for role in COMPONENTS:
         defaults(role)
-    for role in ("_common", "hosts", *roles):
+    compile_all(_read_templates("firewall"))
+    for role in ("_common", "hosts", "firewall", *roles):
         for kind in ("defaults", "vars"):
             compile_all(read_role_files(role, kind))

@@ -10,6 +10,7 @@ from ansible.template import Templar, trust_as_template
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import read_role_files
+from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.description import expand_files
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.quick_templates import (
     compile_template,
     render_template,
@@ -106,3 +107,28 @@ def test_idioms_of_ansible_mean_the_same(text):
 )
 def test_backslashes_and_lookups_are_left_to_ansible(text):
     assert compile_template(text) is None
+
+
+REDIS = {"job": "shop/prod/redis", "protocol": "tcp", "listen": 6379, "networks": ["203.0.113.0/24", "2001:db8:2::/48"]}
+TLS = {"aurora_cluster_security": "tls"}
+
+
+@pytest.mark.parametrize("group_names", [["aurora_scheduler", "cluster_balancer"], ["mesos_slave"]], ids=" ".join)
+@pytest.mark.parametrize(
+    ("settings", "is_valid"),
+    [
+        ({}, True),
+        ({**TLS, "aurora_scheduler_tls_port": "8443", "firewall_team_cidrs": ["192.0.2.0/24", "2001:db8::/48"]}, True),
+        ({**TLS, "firewall_public_ports": [8081, "31000-32000"], "cluster_balancer_routes": {"redis": REDIS}}, True),
+        ({"office": "2001:DB8:1::/48", "firewall_admin_cidrs": [trust_as_template("{{ office }}"), "192.0.2.1"]}, True),
+        ({"firewall_public_ports": ["http!"]}, False),
+        ({"firewall_admin_cidrs": trust_as_template("{{ nobody_set_this }}")}, False),
+    ],
+)
+def test_the_plan_compares_the_firewall_files_that_ansible_writes(settings, is_valid, group_names, monkeypatch):
+    given = {**describe_machine(settings), "group_names": group_names}
+    variables = RoleVariables("firewall", given, Templar(DataLoader()))
+    written = attempt(expand_files, variables["__firewall_files"], variables.lookup)
+    monkeypatch.delattr(RoleVariables, "lookup")  # no template may fall back to Ansible
+    assert attempt(expand_files, variables["__firewall_files"], variables.look_up_quickly) == written
+    assert (written != NO_VALUE) == is_valid
