@@ -22,6 +22,7 @@ from ansible.plugins.lookup import LookupBase
 from ansible.release import __version__ as core
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import described
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.core_version import core_problem
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import read_hosts_once
 
 COLLECTION = Path(__file__).parents[3]
 
@@ -60,12 +61,12 @@ def report(plugin: str, error: Exception, machine: str = "", component: str = ""
 
 
 def guarded(name: str, function: Callable[..., Any]) -> Callable[..., Any]:
-    """Return a filter that reports its crashes."""
+    """Return a filter that reports its crashes, and reads each host's variables once in a call."""
 
     @functools.wraps(function)
     def call(*values: Any, **options: Any) -> Any:
         try:
-            return function(*values, **options)
+            return function(*map(read_hosts_once, values), **options)
         except Exception as error:
             # Without another call it was called with arguments that it does not take.
             if foreseen(error) or error.__traceback__ is None or error.__traceback__.tb_next is None:

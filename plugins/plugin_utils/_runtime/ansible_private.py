@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import copy
+import functools
 import multiprocessing
 import os
 from collections.abc import Collection, Mapping
@@ -12,6 +13,7 @@ from typing import Any, NamedTuple
 
 from ansible.errors import AnsibleError
 from ansible.release import __version__
+from ansible.vars.hostvars import HostVars
 
 try:
     from ansible._internal._datatag._tags import Origin
@@ -115,6 +117,18 @@ def read_without_facts(hostvars: Any, host: str, facts: Collection[str]) -> dict
     return manager.get_vars(host=inventory.get_host(host), include_hostvars=False)
 
 
+def read_hosts_once(value: Any) -> Any:
+    """Return hostvars as a view that composes each host's variables only once, and any other value unchanged.
+
+    Ansible composes them again for each hostvars[host]. All readers of the view share what raw_get returns, so none may change it.
+    """
+    if not isinstance(value, HostVars):
+        return value
+    view = copy.copy(value)
+    view.raw_get = functools.cache(value.raw_get)
+    return view
+
+
 def hide_extra_variable(hostvars: Any, name: str) -> Any:
     """Return hostvars as if -e had not set this variable."""
     try:
@@ -123,6 +137,7 @@ def hide_extra_variable(hostvars: Any, name: str) -> Any:
     except AttributeError:
         raise _make_error(f"read the inventory's value of {name}") from None
     view._variable_manager = manager
+    vars(view).pop("raw_get", None)  # the cache of read_hosts_once still has the variable
     return view
 
 
