@@ -17,7 +17,7 @@
     - name: Fail if all machines are unreachable
       ansible.builtin.fail:
         msg: Nothing has been changed. No backup was made because all machines are unreachable ({{ groups['aurora_cluster'] | join(', ') }}).
-      when: groups['aurora_cluster'] | map('extract', hostvars) | rejectattr('__aurora_cluster_daemons.unreachable', 'defined') | length == 0
+      when: groups['aurora_cluster'] | difference(hostvars | aurora.cluster._unreachable_hosts) | length == 0
       run_once: true
 
 - name: Lock the cluster

@@ -15,7 +15,7 @@
   tasks:
     - name: Skip unreachable machines
       ansible.builtin.meta: end_host
-      when: __aurora_cluster_daemons.unreachable | default(false)
+      when: _common_machine | aurora.cluster._is_unreachable
 
     - name: Generate the archive name
       ansible.builtin.set_fact:
@@ -99,6 +99,6 @@
       ansible.builtin.fail:
         msg: "The archive is incomplete: no report was collected from {{ __silent | join(', ') }} (unreachable)."
       vars:
-        __silent: "{{ hostvars.values() | selectattr('__aurora_cluster_daemons.unreachable', 'defined') | map(attribute='inventory_hostname') }}"
+        __silent: "{{ hostvars | aurora.cluster._unreachable_hosts }}"
       when: __silent | length > 0
       run_once: true

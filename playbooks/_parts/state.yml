@@ -1,5 +1,5 @@
 ---
-# Imported by playbooks that tell what there is. It goes on without machines that do not answer.
+# Imported by playbooks that report the state of the cluster. It continues without machines that do not answer.
 - name: Query every machine
   hosts: "{{ 'aurora_cluster' | aurora.cluster._with_whole_values | aurora.cluster.preloaded }}"
   gather_facts: false
@@ -8,24 +8,17 @@
   ignore_unreachable: true
   vars: {_run_only_looks: true}
   tasks:
-    - name: Check whether the daemons are running
-      ansible.builtin.command:
-        argv: "{{ ['systemctl', 'is-active'] + inventory_hostname | aurora.cluster.cluster_units(groups, hostvars) }}"
-      register: __aurora_cluster_daemons
-      changed_when: false
-      failed_when: false # the table shows what the machine could not answer
-      check_mode: false
-
-    - name: Skip unreachable machines
-      ansible.builtin.meta: end_host
-      when: __aurora_cluster_daemons.unreachable | default(false)
-
     - name: Gather facts about the machine and its components
       aurora.cluster.machine_info:
         components: "{{ 'all' | aurora.cluster._components | select('in', group_names) }}"
         directories: "{{ hostvars | aurora.cluster.machine_directories(groups, inventory_hostname) }}"
+        units: "{{ inventory_hostname | aurora.cluster.cluster_units(groups, hostvars) }}"
         compare_firewall: true
       register: _common_machine
+
+    - name: Skip unreachable machines
+      ansible.builtin.meta: end_host
+      when: _common_machine | aurora.cluster._is_unreachable
 
     - name: Check the running cluster
       aurora.cluster.cluster_state:
@@ -85,7 +78,7 @@
       register: __aurora_cluster_outage
       failed_when: false # the status must still show the rest
 
-# On the controller, so that it also tells of a cluster whose machines are all away; under --limit on the first machine.
+# On the controller, so that it also reports a cluster whose machines are all unreachable; under --limit on the first machine.
 - name: Combine the results
   hosts: localhost,all
   gather_facts: false

@@ -176,6 +176,7 @@ class FilterModule(Filters):
             "_hosts_to_update": hosts_of_plays.list_hosts_to_update,
             "_hosts_with_release": hosts_of_plays.list_hosts_with_release,
             "_telling_hosts": hosts_of_plays.list_telling_hosts,
+            "_is_unreachable": hosts_of_plays.is_unreachable,
             "_unreachable_hosts": hosts_of_plays.list_unreachable,
             "_machine_wishes": machine_updates.read_wishes,
             "_passed_deadlines": machine_updates.list_passed_deadlines,

@@ -13,9 +13,9 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look.divergence im
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import members, setting
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_of_plays import is_unreachable
 
 # The variables in which the machines keep their answers.
-UNITS = "__aurora_cluster_daemons"
 STATE = "__aurora_cluster_state"
 OUTAGE = "__aurora_cluster_outage"
 EXAMINED = 20  # machines outside the ensembles whose journals are read; a terminal shows no more causes
@@ -32,6 +32,25 @@ def collect_looks(hostvars: Any, groups: Groups) -> Looks:
             if seen := find_look(raw(hostvars, host), component):
                 found[host] = seen
     return looks
+
+
+def find_unit_states(variables: Mapping[str, Any], units: list[str]) -> Mapping[str, Any] | None:
+    """Return a machine's answer to `systemctl is-active UNIT…` in the form of a task's result, or None if it was not asked."""
+    machine = variables.get("_common_machine") or {}
+    if problem := machine.get("problem"):
+        return {"unreachable": is_unreachable(machine), "msg": problem["reason"]}
+    if is_unreachable(machine):
+        return machine
+    if "unit_states" in machine:
+        return machine["unit_states"]
+    if "asked" not in machine:
+        return None
+    # A later playbook or role of the same command has replaced the answer, so the looks are the newest source.
+    active = {"ssh": True}
+    for component in COMPONENTS:
+        for unit, daemon in find_look(variables, component).get("daemons", {}).items():
+            active[unit.removesuffix(".service")] = daemon["active"]
+    return {"stdout_lines": ["active" if active[unit] else "inactive" for unit in units if unit in active]}
 
 
 def choose_asker(hostvars: Any, groups: Groups, reachable: list[str]) -> str:

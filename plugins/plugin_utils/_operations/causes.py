@@ -13,7 +13,7 @@ from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import LEADING
-from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import OUTAGE, UNITS, Groups, Looks
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import OUTAGE, Groups, Looks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import Loss
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
@@ -59,10 +59,9 @@ def _name_disk_fault(said: str) -> str:
 
 
 def _find_machine_fault(hostvars: Any, groups: Groups, host: str) -> Fault | None:
-    variables = raw(hostvars, host)
-    units, problem = variables.get(UNITS, {}), variables.get("_common_machine", {}).get("problem")
-    if units.get("unreachable") or problem:
-        error = str(units.get("msg", "") if units.get("unreachable") else problem["reason"])
+    machine = raw(hostvars, host).get("_common_machine", {})
+    if (problem := machine.get("problem")) or machine.get("unreachable"):
+        error = str(problem["reason"] if problem else machine.get("msg", ""))
         reason, is_disk = explain_silence(error)
         if is_disk:
             return Fault(host, Kind.DISK, _name_disk_fault(reason))

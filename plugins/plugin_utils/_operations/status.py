@@ -22,9 +22,9 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks im
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import causes, remedies
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import (
-    UNITS,
     collect_looks,
     find_state,
+    find_unit_states,
     list_divergences,
     merge_answers,
 )
@@ -32,13 +32,14 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.backup 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.backup_timer import read_timer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.summary import (
     cluster_units,
+    describe_machine,
     interfaces,
-    machines,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.deployed_secrets import describe_other_secrets
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.difference import archive_version
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.firewalls import UNSAFE
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import find_losses
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import cluster_plan
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import REFUSED, SAME
@@ -305,9 +306,10 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
         for host in hosts
         if all(_seen(hostvars, host, name) for name in COMPONENTS if host in groups.get(name, []))
     ]
-    silent = [host for host in hosts if hostvars[host].get(UNITS, {}).get("unreachable")]
+    units = {host: find_unit_states(raw(hostvars, host), cluster_units(host, groups, hostvars)) for host in hosts}
+    silent = [host for host, answer in units.items() if answer and answer.get("unreachable")]
     plan = cluster_plan(hostvars, groups, looked_at, [name for name in COMPONENTS if name in groups])
-    seen = machines(groups, hostvars, UNITS)
+    seen = [describe_machine(host, groups, hostvars, answer) for host, answer in units.items()]
     rows = [_with_all_units(groups, hostvars, row) for row in seen]
     # Some daemons cannot be asked over the network, as Thermos' observer.
     stopped = {

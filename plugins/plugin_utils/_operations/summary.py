@@ -112,6 +112,17 @@ def _state(units: list[str], answer: Mapping[str, object] | None) -> str:
     return ", ".join(bad) or "running"
 
 
+def describe_machine(
+    host: str,
+    groups: Mapping[str, list[str]],
+    hostvars: Mapping[str, Mapping[str, object]],
+    answer: Mapping[str, object] | None,
+) -> tuple[str, str, str, str]:
+    """Return name, address, components and state of a machine, from its answer to `systemctl is-active UNIT…`."""
+    components = [component for component in COMPONENTS if host in groups.get(component, [])]
+    return host, _address(host, hostvars), ",".join(components), _state(cluster_units(host, groups, hostvars), answer)
+
+
 def machines(
     groups: Mapping[str, list[str]], hostvars: Mapping[str, Mapping[str, object]], answers: str
 ) -> list[tuple[str, str, str, str]]:
@@ -119,9 +130,5 @@ def machines(
 
     answers names the variable in which every host keeps its registered answer of `systemctl is-active UNIT…`.
     """
-    rows = []
-    for host in groups.get("aurora_cluster", []):
-        components = [component for component in COMPONENTS if host in groups.get(component, [])]
-        state = _state(cluster_units(host, groups, hostvars), hostvars[host].get(answers))
-        rows.append((host, _address(host, hostvars), ",".join(components), state))
-    return rows
+    hosts = groups.get("aurora_cluster", [])
+    return [describe_machine(host, groups, hostvars, hostvars[host].get(answers)) for host in hosts]

@@ -53,9 +53,14 @@ def unseen(
     return found
 
 
+def is_unreachable(machine: Mapping[str, Any]) -> bool:
+    """The filter _is_unreachable: return whether the connection failed in a task of machine_info, or in Ansible's cleanup after it."""
+    return bool(machine.get("connection_failed") or machine.get("unreachable"))
+
+
 def list_unreachable(hostvars: Any) -> list[str]:
     """The filter _unreachable_hosts: return the machines that did not answer when the run asked for their daemons."""
-    return [host for host in hostvars if "unreachable" in raw(hostvars, host).get("__aurora_cluster_daemons", {})]
+    return [host for host in hostvars if is_unreachable(raw(hostvars, host).get("_common_machine") or {})]
 
 
 def list_hosts_to_inspect(

@@ -33,8 +33,7 @@ def cluster(monkeypatch):
     for host in GROUP:
         hostvars[host] = {
             "ansible_facts": {},
-            "_common_machine": {"asked": 1},
-            answers.UNITS: {"stdout_lines": ["active"] * 5},
+            "_common_machine": {"asked": 1, "unit_states": {"stdout_lines": ["active"] * 5}},
             answers.STATE: {"members": {}, "agents": [], "tasks": [], "problems": []},
             answers.OUTAGE: {"errors": {}, "connections": {peer: {"zookeeper": ""} for peer in GROUP}},
         }
@@ -133,8 +132,17 @@ def test_a_missing_acl_is_a_cause(cluster):
 
 
 def test_a_full_disk_that_keeps_ansible_out_is_named(cluster):
-    cluster["a"][answers.UNITS] = {"unreachable": True, "msg": "mkdir: '/root/.ansible': No space left on device"}
+    problem = {"reason": "mkdir: '/root/.ansible': No space left on device"}
+    cluster["a"]["_common_machine"] = {"connection_failed": True, "problem": problem}
     assert diagnose(cluster)[0][0].startswith("a: a disk is full")
+
+
+def test_the_units_are_still_known_after_a_later_preflight(cluster):
+    cluster["a"]["_common_machine"] = {"asked": 2}
+    cluster["a"]["ansible_facts"]["aurora_cluster_zookeeper"]["daemons"]["zookeeper.service"]["active"] = False
+    found = answers.find_unit_states(cluster["a"], ["zookeeper", "mesos-master"])
+    assert found == {"stdout_lines": ["inactive", "active"]}
+    assert answers.find_unit_states({}, ["zookeeper"]) is None
 
 
 def test_a_command_repeats_the_inventory_but_no_password(monkeypatch):

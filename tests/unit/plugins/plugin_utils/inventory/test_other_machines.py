@@ -51,7 +51,7 @@ def test_reset_names_the_machines_that_lose_their_data():
 
 
 def test_a_machine_that_did_not_answer_is_left_out_on_request():
-    hostvars = give("__aurora_cluster_daemons", {"unreachable": True}, {}, None)
+    hostvars = give("_common_machine", {"unreachable": True}, {}, None)
     assert hosts_of_plays.list_hosts_to_inspect(hostvars, SCHEDULERS, ["zookeeper"]) == ["a"]
     assert hosts_of_plays.list_hosts_to_inspect(hostvars, SCHEDULERS, ["zookeeper"], only_reachable=True) == NOBODY
 

@@ -67,8 +67,7 @@ def test_the_role_skips_only_a_firewall_that_was_just_seen_as_wanted():
 def test_plan_and_status_show_a_change_and_nothing_else(change):
     groups = {"aurora_cluster": ["a"]}
     machine = {
-        "_common_machine": {"firewall": change},
-        "__aurora_cluster_daemons": {"stdout_lines": ["active"]},
+        "_common_machine": {"firewall": change, "unit_states": {"stdout_lines": ["active"]}},
         "__aurora_cluster_state": {"problems": [], "members": {}, "agents": [], "tasks": []},
     }
     status = cluster_status(groups, {"a": machine}, [])
@@ -88,8 +87,10 @@ def test_plan_and_status_show_a_change_and_nothing_else(change):
 )
 def test_a_cluster_whose_ports_are_open_is_unhealthy(seen, problem):
     machine = {
-        "_common_machine": {"firewall": compare_firewall({**RUNNING, **seen}, WANTED)},
-        "__aurora_cluster_daemons": {"stdout_lines": ["active"]},
+        "_common_machine": {
+            "firewall": compare_firewall({**RUNNING, **seen}, WANTED),
+            "unit_states": {"stdout_lines": ["active"]},
+        },
         "__aurora_cluster_state": {"problems": [], "members": {}, "agents": [], "tasks": []},
     }
     problems = cluster_status({"aurora_cluster": ["a"]}, {"a": machine}, [])["problems"]
