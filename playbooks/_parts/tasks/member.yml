@@ -6,8 +6,11 @@
     - name: Update the member
       ansible.builtin.include_role:
         name: aurora.cluster.{{ _run_component }}
-        tasks_from: "{{ '_ordered.yml' if _run_component in 'ensembles' | aurora.cluster._components else __member_step }}"
+        tasks_from: "{{ __entry_point }}"
         rolespec_validate: false # preflight has
+      # Without a loop, Ansible would give all machines the entry point of the first.
+      loop: ["{{ '_ordered.yml' if _run_component in 'ensembles' | aurora.cluster._components else __member_step }}"]
+      loop_control: {loop_var: __entry_point}
       vars:
         __member_step: "{{ '_turn' if _run_step | default('main') == 'main' else _run_step }}"
         _common_order: "{{ __aurora_cluster_plan | aurora.cluster._order(_run_component, inventory_hostname, _run_order | default({})) }}"
