@@ -28,18 +28,19 @@ class Pipe:
     readers: set[int] = field(default_factory=set)
     writers: set[int] = field(default_factory=set)
     paths: list[str] = field(default_factory=list)  # below /proc
+    is_socket: bool = False
 
 
-def identify_pipe(path: str) -> PipeId | None:
-    """Return None for any other file. Unlike os.stat, this does not wait for a file server that is down."""
+def identify_pipe(path: str, kind: int = stat.S_IFIFO) -> PipeId | None:
+    """Return None for another kind of file. Unlike os.stat, this does not wait for a file server that is down."""
     answer = ctypes.create_string_buffer(STATX.size)
     if LIBC.statx(AT_FDCWD, path.encode(), AT_STATX_DONT_SYNC, STATX_TYPE_AND_INODE, answer):
         return None
     mode, inode, major, minor = STATX.unpack(answer.raw)
-    return (inode, major, minor) if stat.S_ISFIFO(mode) else None
+    return (inode, major, minor) if stat.S_IFMT(mode) == kind else None
 
 
-def find_pipes(pids: Iterable[int]) -> dict[PipeId, Pipe]:
+def find_pipes(pids: Iterable[int], kind: int = stat.S_IFIFO) -> dict[PipeId, Pipe]:
     """Return the pipes that these processes have open, with or without a name."""
     pipes: dict[PipeId, Pipe] = {}
     for pid in pids:
@@ -48,7 +49,7 @@ def find_pipes(pids: Iterable[int]) -> dict[PipeId, Pipe]:
             numbers = os.listdir(f"/proc/{pid}/fd")
         for number in numbers:
             path = f"/proc/{pid}/fd/{number}"
-            if not (identity := identify_pipe(path)):
+            if not (identity := identify_pipe(path, kind)):
                 continue
             pipe = pipes.setdefault(identity, Pipe())
             pipe.paths.append(path)

@@ -16,6 +16,7 @@ from dataclasses import dataclass, field
 from .pipes import Pipe, PipeId, discard_input, find_pipes, identify_pipe, open_end, sort_readers_first
 from .processes import below, ignores_signal, name_program, tell
 from .runner import Runner
+from .socket_pairs import copy_write_end, find_socket_pairs
 
 # These programs commit nothing at the end of their input.
 COPIERS = {"cat", "tee", "logger", "ts", "rotatelogs", "cronolog", "multilog", "svlogd", "s6-log"}
@@ -62,6 +63,7 @@ class Termination:
             children = below([os.getpid()], deep=False)
             pause = min(pause * 1.5, LONGEST_PAUSE) if children == self.children else SHORTEST_PAUSE
             self.children, self.pipes = children, find_pipes(living | children)
+            self.pipes |= find_socket_pairs(living | children)
             self.signal_processes(children - {*self.told})
             self.release_write_ends()
             self.release_read_ends()
@@ -80,7 +82,8 @@ class Termination:
     def signal_processes(self, pids: set[int]) -> None:
         for identity, pipe in self.pipes.items():
             if pipe.readers and pipe.writers and len(pipe.readers | pipe.writers) > 1:
-                self.hold_end(identity, os.O_RDONLY, pipe.readers & pids)
+                if not pipe.is_socket:  # a socket's writer could wait for the answer of a reader that has ended
+                    self.hold_end(identity, os.O_RDONLY, pipe.readers & pids)
                 self.hold_end(identity, os.O_WRONLY, pipe.writers & pids)
         due = {pid for pid in pids if not self.spare_reader(pid)}
         tell(sort_readers_first(due, self.pipes.values()), signal.SIGTERM)
@@ -90,8 +93,11 @@ class Termination:
         ends = self.read_ends if mode == os.O_RDONLY else self.write_ends
         if owners and identity not in ends and len(ends) < MOST_HELD:
             with contextlib.suppress(OSError):  # the order of the signals still protects this pipe
-                as_user = self.runner.output.files.act_as_user()
-                ends[identity] = HeldEnd(open_end(identity, self.pipes[identity], mode, as_user))
+                pipe = self.pipes[identity]
+                if pipe.is_socket:
+                    ends[identity] = HeldEnd(copy_write_end(identity, pipe))
+                else:
+                    ends[identity] = HeldEnd(open_end(identity, pipe, mode, self.runner.output.files.act_as_user()))
         if identity in ends:
             ends[identity].owners |= owners
 
