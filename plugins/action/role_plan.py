@@ -208,7 +208,7 @@ class ActionModule(ComponentAction):
         return {"is_new": is_new_ensemble(looks, task_vars["groups"][role])}
 
     def compare_histories(self, role: str, task_vars: Values) -> Values:
-        host, peers = task_vars["inventory_hostname"], plain(task_vars["_common_outsiders"]["results"])
+        host, peers = task_vars["inventory_hostname"], plain(task_vars["_common_outsiders"].get("results", []))
         looks = {peer["__peer"]: peer["seen"] for peer in peers if "seen" in peer}
         looks[host] = plain(find_look(task_vars, role))
         if doubt := judge_ensemble(role, looks, plain(task_vars["groups"][role])).doubted.get(host):

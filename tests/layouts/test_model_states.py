@@ -108,12 +108,16 @@ def test_an_entry_point_without_a_plan_leaves_only_the_server_with_a_gap_alone(c
 
 @pytest.mark.operation
 @pytest.mark.parametrize(("moment", "starts"), [(1, True), (2, False)])
-def test_a_limited_run_starts_only_a_server_with_the_history_of_the_others(cluster, moment, starts):
+@pytest.mark.parametrize("with_plan", [True, False])
+def test_a_limited_run_starts_only_a_server_with_the_history_of_the_others(cluster, moment, starts, with_plan):
     bring_into(cluster, ["runs", "runs", "stopped"])
     moments = {"zk1": 1, "zk2": 1, "zk3": moment}
     logs = {host: base64.b64encode(pack_log((2, time))).decode() for host, time in moments.items()}
     script = f"echo {{{{ logs[inventory_hostname] }}}} | base64 -d >{DATA}/log.2; chown -R zookeeper: {DATA}"
     list_processes(cluster, script, logs=logs)
-    done = cluster.play("zookeeper", Run("--limit zk3"))
+    service = [{"include_role": {"name": "aurora.cluster.zookeeper", "tasks_from": "service"}}]
+    done = (
+        cluster.play("zookeeper", Run("--limit zk3")) if with_plan else play_own(cluster, "--limit=zk3", tasks=service)
+    )
     assert ("has another history" in done.stdout + done.stderr) != starts
     assert (done.returncode == 0, "zk3" in list_processes(cluster)) == (starts, starts)

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from enum import Enum, auto
 from typing import Any
@@ -63,7 +63,7 @@ def _is_stored_by_others(component: str, looks: Looks, group: list[str]) -> bool
     holders = [
         host for host in list_holders(component, looks, group) if not has_data_only_in_memory(component, looks[host])
     ]
-    return len(holders) > len(group) - count_quorum(component, looks, group)
+    return len(holders) > max(len(group) - count_quorum(component, looks, group), 0)
 
 
 def find_danger(component: str, host: str, looks: Looks, group: list[str], stop: Stop = Stop.TOGETHER) -> Danger | None:
@@ -86,6 +86,20 @@ def find_danger(component: str, host: str, looks: Looks, group: list[str], stop:
     ):
         return None
     return Danger(reason, find_way_out(component, host, looks, group))
+
+
+def find_danger_to_clients(looks: Mapping[str, Looks], groups: Mapping[str, list[str]]) -> Danger | None:
+    """Return why ZooKeeper must not be interrupted. Masters and schedulers can exit when they lose it."""
+    if not any(map(is_healthy, looks.get("zookeeper", {}).values())):
+        return None
+    for component in ("mesos_master", "aurora_scheduler"):
+        members, group = looks.get(component, {}), groups.get(component, [])
+        for host in members:
+            if (danger := find_danger(component, host, members, group)) and not _is_stored_by_others(
+                component, members, group
+            ):
+                return Danger(f"its stop could end {component} on {host}, which {danger.reason}", danger.way_out)
+    return None
 
 
 def _stops_or_starts(row: Row, seen: dict[str, Any], all_stop: bool) -> bool:

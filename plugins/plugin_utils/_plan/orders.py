@@ -126,7 +126,8 @@ def _start_stopped_first(rows: Rows, orders: Mapping[str, Order], looks: Looks) 
 def _compare_before_start(rows: Rows, orders: Mapping[str, Order], looks: Looks, group: list[str]) -> None:
     """Let no ZooKeeper server join a majority that --limit hides. That majority may have begun another history."""
     unseen = [host for host in group if host not in looks]
-    if len(unseen) < majority(len(group)):
+    compared = [host for host, seen in looks.items() if get_history(seen).last]
+    if len(compared) >= majority(len(group)):
         return
     for row in rows:
         order = orders[row["host"]]

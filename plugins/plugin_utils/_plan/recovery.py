@@ -10,7 +10,7 @@ from typing import Any
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.module_utils._look.scheduler_program import EMBEDDED
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import resize, states
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.last_copy import guard_rows
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.last_copy import find_danger_to_clients, guard_rows
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import (
     Looks,
     count_quorum,
@@ -29,12 +29,14 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.recovery_term
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.restoring import plan_restore
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import (
+    INSTALL,
     REFUSED,
     REPAIR,
     RESTART,
     SAME,
     TURN_JOIN,
     TURN_START,
+    TURN_STILL,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.turns import EXPIRED, is_healthy
 
@@ -149,6 +151,13 @@ def _guard_ensembles(rows: Rows, looks: dict[str, Looks], groups: Groups, operat
         unstarted = guard_rows(component, own, looks[component], groups.get(component, []), operation)
         if unstarted:
             recovery.unstarted[component] = sorted({*recovery.unstarted.get(component, []), *unstarted})
+    if not (danger := find_danger_to_clients(looks, groups)):
+        return
+    is_small = len(groups.get("zookeeper", [])) < 3
+    for row in rows:
+        interrupts = row["turn"] == TURN_STILL or (is_small and row["state"] in (RESTART, INSTALL))
+        if row["component"] == "zookeeper" and interrupts:
+            danger.refuse(row)
 
 
 def _name_unrepaired_files(rows: Rows, looks: dict[str, Looks]) -> None:

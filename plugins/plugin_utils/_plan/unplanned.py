@@ -11,7 +11,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._components import 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.last_copy import find_danger
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.last_copy import find_danger, find_danger_to_clients
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.orders import list_units_to_renew
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.recovery_terms import Groups
 
@@ -20,13 +20,17 @@ def list_dangers(
     hostvars: Any, groups: Groups, hosts: Collection[str], components: Iterable[str] = ENSEMBLES
 ) -> list[str]:
     """Return a refusal for each member on these hosts that must not stop and start."""
-    refusals = []
+    refusals, inspected = [], {}
     for component in components:
         group = list(groups.get(component) or [])
         looks = {host: plain(seen) for host in group if (seen := find_look(raw(hostvars, host), component))}
+        inspected[component] = looks
         for host in looks:
             if host in hosts and (danger := find_danger(component, host, looks, group)):
                 refusals.append(f"{component} on {host}: {danger}")
+    servers = list(groups.get("zookeeper") or [])
+    if not refusals and len(servers) < 3 and (danger := find_danger_to_clients(inspected, groups)):
+        return [f"zookeeper on {host}: {danger}" for host in servers if host in hosts]
     return refusals
 
 

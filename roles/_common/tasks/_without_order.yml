@@ -17,3 +17,10 @@
   vars:
     __danger: "{{ hostvars | aurora.cluster._service_danger(groups, _common_role, inventory_hostname, _common_restart | default(false)) }}"
   when: __danger | length > 0
+
+- name: Compare the history with the servers outside this batch
+  ansible.builtin.include_tasks: "{{ role_path }}/../_common/tasks/_other_histories.yml"
+  vars:
+    _common_order: {compares_with: "{{ groups[_common_role] | difference(ansible_play_batch) }}"}
+    __seen: "{{ ansible_facts['aurora_cluster_' ~ _common_role] }}"
+  when: _common_role in group_names and __seen.answer is none and __seen.history.last | default([]) | length > 0

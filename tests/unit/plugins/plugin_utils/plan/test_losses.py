@@ -6,7 +6,9 @@ from __future__ import annotations
 import pytest
 from ansible.template import Templar, trust_as_template
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import losses, recovery, restoring, states, table
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.orders import finish_plan
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import cluster_plan
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.unplanned import list_dangers
 from members import GROUP, fresh, member
 
 ZOOKEEPER, MASTER, SCHEDULER = "zookeeper", "mesos_master", "aurora_scheduler"
@@ -324,3 +326,26 @@ def test_the_plan_gets_plain_data_from_ansible(monkeypatch):
     call = "{{ plan(hosts, {'mesos_master': ['a']}, ['a'], ['mesos_master']).to_do }}"
     Templar(variables=variables).template(trust_as_template(call))
     assert list(map(type, given)) == [dict]
+
+
+@pytest.mark.parametrize(("servers", "refused"), [(["a"], True), (GROUP, False)])
+def test_zookeeper_is_not_interrupted_under_a_master_with_the_last_copy(servers, refused):
+    looks = {
+        ZOOKEEPER: {host: holder(ZOOKEEPER) for host in servers},
+        MASTER: {"m": holder(MASTER, "leader", damaged="/data/CURRENT")},
+    }
+    groups = {component: list(members) for component, members in looks.items()}
+    rows = states.plan(looks, groups, "", {ZOOKEEPER: "requested"})
+    recovery.plan_recovery(rows, looks, groups, "", recovery.Request())
+    assert ("could end mesos_master on m" in " ".join(table.refusals(rows))) == refused
+    hostvars = {
+        host: {"ansible_facts": {f"aurora_cluster_{name}": looks[name][host]}} for name in looks for host in looks[name]
+    }
+    assert bool(list_dangers(hostvars, groups, ["a"])) == refused
+
+
+def test_a_damaged_server_does_not_vouch_for_the_history_of_another():
+    looks = {ZOOKEEPER: {"a": server("down", [EPOCH + 1, 1], [EPOCH + 2, 2]), "b": damaged(ZOOKEEPER)}}
+    rows = states.plan(looks, {ZOOKEEPER: GROUP})
+    finish_plan(rows, looks, {ZOOKEEPER: GROUP}, recovery.Request())
+    assert rows[0]["order"]["compares_with"] == ["c"]
