@@ -25,9 +25,9 @@ def is_one_history(one: History, other: History) -> bool | None:
     return all(own[zxid] == others[zxid] for zxid in shared) if shared else None
 
 
-def _seems_younger(own: History, other: History) -> bool:
+def _seems_younger(young: History, old: History) -> bool:
     """With right clocks, a later transaction of one history has a higher number."""
-    return bool(own.first and other.last) and own.first[0] <= other.last[0] and own.first[1] > other.last[1]
+    return bool(young.first and old.last) and young.first[0] <= old.last[0] and young.first[1] > old.last[1]
 
 
 def may_differ(one: History, other: History) -> bool:
