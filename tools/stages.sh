@@ -37,7 +37,7 @@ for targets in "${@:2}"; do
   run "$targets" >"$said/$targets" 2>&1 &
   pids+=("$!")
 done
-run "$1"
+(run "$1") # this shell would count the processor time of the other lists too
 for pid in "${pids[@]}"; do wait "$pid"; done
 for targets in "${@:2}"; do cat "$said/$targets"; done
 ! grep -q FAILED "$said/summary" || exit 1
