@@ -36,20 +36,26 @@ def list_groups(world):
     return {name: list(world.named) for name in (world.component, "aurora_cluster")}
 
 
-def make_plan(world, verb, named):
+@lru_cache(maxsize=64)
+def begin_plan(world, operation, restarts, with_outsider):
+    """Return the part of a plan that is the same for each machine that the operator may name."""
     component, groups = world.component, list_groups(world)
     looks = {component: observe(world)[0]}
-    if verb == "role":
-        return own_play.plan_play(own_play.Play(component, list(looks[component])), looks[component], groups)[
-            "rows"
-        ], Recovery()
-    if named == OUTSIDER:
+    if with_outsider:
         other = SCHEDULER if component == MASTER else MASTER
         lost = World(other, tuple(KINDS[other][kind] for kind in ("stopped", "emptied", "emptied")), "")
         looks[other], groups[other] = dict(zip("xyz", observe(lost)[0].values())), list("xyz")
+    restart = {component: "requested"} if restarts else {}
+    return looks, groups, restart, states.plan(looks, groups, operation, restart)
+
+
+def make_plan(world, verb, named):
+    component, seen = world.component, observe(world)[0]
+    if verb == "role":
+        return own_play.plan_play(own_play.Play(component, list(seen)), seen, list_groups(world))["rows"], Recovery()
     operation = verb if verb in ("restore", "rotate") else ""
-    restart = {component: "requested"} if verb in ("restart", "reinit") else {}
-    rows = states.plan(looks, groups, operation, restart)
+    looks, groups, restart, begun = begin_plan(world, operation, verb in ("restart", "reinit"), named == OUTSIDER)
+    rows = [dict(row) for row in begun]
     request = Request(reinit=[named] if verb == "reinit" else [], survivor=named if verb == "restore" else "")
     recovery = orders.finish_plan(rows, looks, groups, request, operation, restart)
     return [row for row in rows if row["component"] == component], recovery
@@ -120,7 +126,7 @@ def run_without_rows(world, verb):
     return "succeeds", way
 
 
-@lru_cache(maxsize=2**14)
+@lru_cache(maxsize=2**16)
 def run(world, verb, named):
     if verb in ("drill", "update"):
         return Run(*run_without_rows(world, verb), [], Recovery())

@@ -3,10 +3,22 @@
 
 from __future__ import annotations
 
+import gc
+
 import pytest
-from ensembles import rules, truth
+from ensembles import facts, rules, runs, truth
 
 each_ensemble = pytest.mark.parametrize("component", truth.KINDS)
+
+
+@pytest.fixture(autouse=True)
+def _spare_the_collector():
+    """The model caches many objects without cycles, which the collector would search again and again."""
+    gc.disable()
+    yield
+    for cached in (facts.observe, runs.run, runs.advise, rules.follow_advice):
+        cached.cache_clear()
+    gc.enable()
 
 
 @each_ensemble
