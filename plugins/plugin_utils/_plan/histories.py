@@ -20,6 +20,8 @@ def _index_times(history: History) -> dict[int, int]:
 
 def is_one_history(one: History, other: History) -> bool | None:
     """Return whether the zxids that both servers are known to have are the same transactions; None without such a zxid."""
+    if not one.last or not other.last:
+        return None
     own, others = _index_times(one), _index_times(other)
     shared = own.keys() & others.keys()
     return all(own[zxid] == others[zxid] for zxid in shared) if shared else None

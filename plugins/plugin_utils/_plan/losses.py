@@ -152,8 +152,9 @@ def judge_ensemble(component: str, looks: Looks, group: list[str], gone: Collect
 
 def list_holders(component: str, looks: Looks, group: list[str]) -> list[str]:
     """Return the members that serve the cluster's data."""
-    lost = judge_ensemble(component, looks, group).lost
-    return [host for host in group if host in looks and host not in lost and is_healthy(looks[host])]
+    serving = [host for host in group if host in looks and is_healthy(looks[host])]
+    lost = judge_ensemble(component, looks, group).lost if serving else []
+    return [host for host in serving if host not in lost]
 
 
 def find_losses(looks: Mapping[str, Looks], groups: Mapping[str, list[str]]) -> dict[str, Loss]:

@@ -123,7 +123,7 @@ def _plan_around_losses(rows: Rows, looks: dict[str, Looks], groups: Groups) -> 
     A damaged member must not stop the renewal of expired certificates, because restart_reinit needs that renewal first.
     """
     recovery = Recovery()
-    for component in ENSEMBLES:
+    for component in filter(looks.get, ENSEMBLES):
         loss = judge_ensemble(component, looks.get(component, {}), groups.get(component, []))
         if loss.majority_lost and loss.newest:
             recovery.lost.append(component)
