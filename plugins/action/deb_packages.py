@@ -17,8 +17,10 @@ from ansible import constants
 from ansible.errors import AnsibleActionFail
 from ansible.utils.hashing import checksum, checksum_s
 from ansible_collections.aurora.cluster.plugins.module_utils._apt.status import QUERY, list_versions
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.module_utils._debs import OPTIONS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Action
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.output import progress
 
 # What apt and dpkg say if the machine is at fault, whatever has the packages. For its own refusals, the module returns `remedy`.
@@ -45,6 +47,17 @@ def lacking(packages: list[str], shown: str) -> tuple[list[str], bool]:
         if name not in versions or not fnmatch.fnmatchcase(versions[name], version or "*")
     ]
     return [f"{name}={version}" if version else name for name, version in missing], wanted[0][0] in versions
+
+
+def select_damaged(packages: list[str], task_vars: dict) -> list[str]:
+    """Return the names of the packages whose missing programs the plan has shown."""
+    damaged = set()
+    for component in COMPONENTS:
+        seen = find_look(task_vars, component)
+        damaged |= {
+            name for name, paths in seen.get("damaged_packages", {}).items() if paths[0] in seen["missing_programs"]
+        }
+    return sorted(damaged.intersection(package.partition("=")[0] for package in packages))
 
 
 def sums(directory: str, kept: Path) -> dict[str, str]:
@@ -116,19 +129,20 @@ class ActionModule(Action):
         # Status 1 means that dpkg does not know a package.
         shown = self._shell(f"{shlex.join(QUERY)} {names} 2>/dev/null || [ $? = 1 ]")
         missing, runs = lacking(given["packages"], shown)
-        result.update(changed=bool(missing), lacking=missing)
-        if not missing:
+        damaged = select_damaged([package for package in given["packages"] if package not in missing], task_vars)
+        result.update(changed=bool(missing or damaged), lacking=missing)
+        if not result["changed"]:
             return result
-        fetch = given["fetch_only"] and (runs or given["deployed"])
+        fetch = bool(missing) and given["fetch_only"] and (runs or given["deployed"])
+        named = ", ".join(missing + damaged)
         if self._task.check_mode:
-            result["msg"] = f"would {'fetch' if fetch else 'install'} {', '.join(missing)}"
+            result["msg"] = f"would {'fetch' if fetch else 'install'} {named}"
             return result
-        with progress(
-            f"{task_vars['inventory_hostname']}: {'fetching' if fetch else 'installing'} {', '.join(missing)}"
-        ):
+        work = {**given, "packages": given["packages"] if missing else [], "fetch_only": fetch, "repair": damaged}
+        with progress(f"{task_vars['inventory_hostname']}: {'fetching' if fetch else 'installing'} {named}"):
             if given["bring"]:
                 self._bring(given["bring"], given["path"], task_vars)
-            result["changed"] = self._with_lists({**given, "fetch_only": fetch}, task_vars)["changed"]
+            result["changed"] = self._with_lists(work, task_vars)["changed"]
         return result
 
     def _shell(self, line: str) -> str:
@@ -168,7 +182,7 @@ class ActionModule(Action):
 
         A machine without a network cannot update its lists, and a machine fresh from an image has old lists or none.
         """
-        arguments = {name: given[name] for name in ("packages", "masked", "replaces", "fetch_only", "record")}
+        arguments = {name: given[name] for name in ("packages", "masked", "replaces", "fetch_only", "repair", "record")}
         if not given["update"]:
             try:
                 return self._module("aurora.cluster.deb_packages", arguments, task_vars)
@@ -180,7 +194,7 @@ class ActionModule(Action):
         try:
             return self._module("aurora.cluster.deb_packages", {**arguments, "update": True}, task_vars)
         except AnsibleActionFail as error:
-            if not given["packages"] or not error.result["stale"]:
+            if not error.result["stale"]:
                 raise
             unread = error.message
         # One dead source fails the update, but the other sources may have the packages.

@@ -19,6 +19,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.client_ports import cuts_off_ensembles
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.first_start import explain_unseen_servers
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import expect_restarts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import is_new_ensemble, judge_ensemble
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.own_play import (
     Play,
@@ -166,6 +167,9 @@ class ActionModule(ComponentAction):
         if errors:
             return {"objections": errors, "peers": []}
         answer = self.look_after_election(role, task_vars)
+        host = task_vars["inventory_hostname"]
+        for seen in component_looks(answer) if would_get_names(task_vars) else []:
+            expect_restarts({host: seen}, task_vars["hostvars"])
         verdict = judge_machine(role, task_vars, variables, next(iter(component_looks(answer)), None))
         for warning in verdict.warnings:
             Display().warning(warning)

@@ -27,6 +27,7 @@ OPTIONS = {
     "fetch_only": {"type": "bool", "default": False},
     "deployed": {"type": "bool", "default": False},
     "replaces": {"type": "list", "elements": "str", "default": []},
+    "repair": {"type": "list", "elements": "str", "default": []},
     "record": {"type": "bool", "default": True},
 }
 

@@ -14,6 +14,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._apt.calls import (
     Offer,
     prevent_starts,
 )
+from ansible_collections.aurora.cluster.plugins.module_utils._apt.programs import find_missing_programs
 from ansible_collections.aurora.cluster.plugins.module_utils._apt.status import REMOVED
 from ansible_collections.aurora.cluster.plugins.module_utils._look.look import packages as find_installed
 from ansible_collections.aurora.cluster.plugins.module_utils._ownership import find_our_packages
@@ -47,6 +48,11 @@ def choose_version(name: str, pattern: str, offer: Offer | None) -> str:
     return f"{name}={best}"
 
 
+def check_holds(apt: Apt, names: list[str]) -> None:
+    if held := sorted({*names} & {*apt.list_holds()}):
+        raise Forbidden(f"{', '.join(held)} is on hold; to allow the change, run `apt-mark unhold {' '.join(held)}`")
+
+
 def choose_missing(apt: Apt, packages: list[str]) -> list[str]:
     """Return the arguments of apt-get for the packages that are not installed in a wanted version. packages: NAME or NAME=PATTERN."""
     wanted = [package.partition("=")[::2] for package in packages]
@@ -56,8 +62,7 @@ def choose_missing(apt: Apt, packages: list[str]) -> list[str]:
         for name, pattern in wanted
         if name not in installed or not fnmatch.fnmatchcase(installed[name], pattern or "*")
     }
-    if held := sorted({*missing} & {*apt.list_holds()}):
-        raise Forbidden(f"{', '.join(held)} is on hold; to allow the change, run `apt-mark unhold {' '.join(held)}`")
+    check_holds(apt, [*missing])
     offers = apt.find_offers([name for name, pattern in missing.items() if pattern])
     return [choose_version(name, pattern, offers.get(name)) if pattern else name for name, pattern in missing.items()]
 
@@ -108,6 +113,20 @@ def install(apt: Apt, packages: list[str], log: str = "") -> None:
             apt.get(*logging, *INSTALL, *chosen)
     if there:  # so that `apt-get autoremove` keeps them
         apt.call("apt-mark", "manual", *there)
+
+
+def reinstall(apt: Apt, names: list[str]) -> None:
+    """Put back the missing programs of packages. The versions stay, so running daemons need no restart."""
+    check_holds(apt, names)
+    versions = find_installed(apt.run, names)
+    with prevent_starts():
+        apt.get(*INSTALL, "--no-remove", "--reinstall", *(f"{name}={version}" for name, version in versions.items()))
+    # apt-get also succeeds if it cannot download the version.
+    for name, paths in find_missing_programs(apt.run, names).items():
+        raise Failed(
+            f"{paths[0]} is missing, and apt could not put it back from {name} {versions[name]}; "
+            f"provide that version, or upgrade with `apt-get install {name}`"
+        )
 
 
 def list_present(apt: Apt, names: list[str], purge: bool = False) -> list[str]:

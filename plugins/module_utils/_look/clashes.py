@@ -79,7 +79,9 @@ def find_taken(run: Run, path: str, own_paths: list[str], has_own_check: bool) -
         yield f"{path} contains other files, {remedy}"
 
 
-def list_clashes(run: Run, wanted: dict, daemon: dict, state: dict, is_deployed: bool) -> list[str]:
+def list_clashes(
+    run: Run, wanted: dict, daemon: dict, state: dict, is_deployed: bool, serves: bool = False
+) -> list[str]:
     """Return an error for each clash of one daemon.
 
     wanted: path -> rights, with sha256 for a file. daemon: what look.daemon() has found. state: the option of component_facts.
@@ -87,6 +89,8 @@ def list_clashes(run: Run, wanted: dict, daemon: dict, state: dict, is_deployed:
     files = [path for path, file in wanted.items() if "sha256" in file]
     found = [*find_same_files(files)]
     found += [f"{path} is a directory. Add the name of the file." for path in files if os.path.isdir(path)]
+    # A unit that keeps crashing is active for a while after each start.
+    has_started = daemon["active"] and (serves or not daemon.get("starting"))
     for path, rights in wanted.items():
         if path in files or rights.get("owner", "root") == "root":
             continue
@@ -97,7 +101,7 @@ def list_clashes(run: Run, wanted: dict, daemon: dict, state: dict, is_deployed:
         # A new machine with an old disk has no user yet. The installation usually gives the user the number that the data has.
         awaits_user = not is_deployed and any(_name_missing({"owner": rights["owner"]}))
         # If the user got another number, the directory is already the daemon's, but the daemon cannot start.
-        if is_state and not awaits_user and (gets_new_owner or not daemon["active"]):
+        if is_state and not awaits_user and (gets_new_owner or not has_started):
             found += find_locked_out(os.path.realpath(path), rights, state["patterns"])  # chown -R follows no link
     return found
 

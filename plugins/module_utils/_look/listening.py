@@ -14,13 +14,19 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look.unit import R
 STARTING = 180
 
 
-def listens(port: int, proc: str = "/proc") -> bool:
-    """Return whether any process on this machine listens on a port. Return True if the socket tables cannot be read."""
+def list_addresses(port: int, proc: str = "/proc") -> list[str] | None:
+    """Return the addresses at which a port is open; None if the socket tables cannot be read."""
     try:
         tables = [path.read_text() for path in (Path(proc, "net", name) for name in ("tcp", "tcp6")) if path.exists()]
     except OSError:
-        return True
-    return not tables or any(entry["port"] == port for table in tables for entry in _machine.parse_sockets(table))
+        return None
+    found = [entry["address"] for table in tables for entry in _machine.parse_sockets(table) if entry["port"] == port]
+    return found if tables else None
+
+
+def listens(port: int, proc: str = "/proc") -> bool:
+    """Return whether any process on this machine listens on a port. Return True if the socket tables cannot be read."""
+    return list_addresses(port, proc) != []
 
 
 def silence(run: Run, unit: str, port: int, now: float | None = None) -> str:

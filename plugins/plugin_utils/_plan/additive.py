@@ -7,7 +7,7 @@ from __future__ import annotations
 import re
 
 
-def _pairs(text: str) -> dict[str, str]:
+def read_pairs(text: str) -> dict[str, str]:
     """Read Mesos' 'cpus:4;mem:1024'."""
     pairs = (pair.partition(":")[::2] for pair in text.split(";") if pair.strip())
     return {name.strip(): value.strip() for name, value in pairs}
@@ -24,7 +24,7 @@ def _numbers(ranges: str) -> list[tuple[int, int]]:
     return found
 
 
-def _keeps(before: str, after: str, scalars_grow: bool) -> bool:
+def keeps_value(before: str, after: str, scalars_grow: bool) -> bool:
     """Return whether the new value includes all of the old value."""
     if before[:1] == after[:1] == "[":
         return all(
@@ -42,8 +42,10 @@ def _keeps(before: str, after: str, scalars_grow: bool) -> bool:
 
 def only_grows(deployed: str, wanted: str, setting: str = "resources") -> bool:
     """Return whether an agent can keep its identity with other resources or attributes. A numeric resource may grow; a numeric attribute may not."""
-    before, after = _pairs(deployed), _pairs(wanted)
-    kept = all(name in after and _keeps(value, after[name], setting == "resources") for name, value in before.items())
+    before, after = read_pairs(deployed), read_pairs(wanted)
+    kept = all(
+        name in after and keeps_value(value, after[name], setting == "resources") for name, value in before.items()
+    )
     # Without resources in its settings, an agent uses all resources of its machine.
     return kept and (bool(before) or not after or setting != "resources")
 
@@ -55,8 +57,8 @@ def growing(seen: dict) -> list[str]:
         name, wanted = item["setting"], str(item["value"])
         deployed = seen["settings"].get(name) or ""
         if item.get("additive") and only_grows(deployed, wanted, name) and not only_grows(wanted, deployed, name):
-            before = _pairs(deployed)
-            more = sorted(pair for pair, value in _pairs(wanted).items() if before.get(pair) != value)
+            before = read_pairs(deployed)
+            more = sorted(pair for pair, value in read_pairs(wanted).items() if before.get(pair) != value)
             found.append(
                 f"{item.get('what', name)} will be extended ({', '.join(more)}) while the agent's tasks keep running"
             )

@@ -25,17 +25,20 @@ def raw(hostvars: Any, host: str) -> Mapping[str, Any]:
     return hostvars.raw_get(host) if hasattr(hostvars, "raw_get") else hostvars.get(host, {})
 
 
+def is_written(variables: Mapping[str, Any]) -> bool:
+    return read(variables, "hosts_manage") and variables.get("hosts_state") != "absent"
+
+
 def names_all(variables: Mapping[str, Any]) -> bool:
     """Return whether a machine's hosts file should have the names of all machines."""
-    managed = read(variables, "hosts_manage")
-    return managed and variables.get("hosts_on_missing", "fail") == "fail"
+    return is_written(variables) and variables.get("hosts_on_missing", "fail") == "fail"
 
 
 def differing(hostvars: Mapping[str, Any], groups: Mapping[str, list[str]], hosts: list[str]) -> list[str]:
     """Return the machines whose hosts files are known to lack names or to have wrong names."""
     machines = {name.lower() for name in groups.get("aurora_cluster", []) if not canonical(name)}
     # Cache by block: all machines usually have the same block, and it can have thousands of lines.
-    whole: dict[tuple[str, ...], bool] = {(): True}
+    whole: dict[tuple[str, ...], bool] = {}
     found = []
     for host in hosts:
         seen = (raw(hostvars, host).get(MACHINE) or {}).get("hosts") or {}
@@ -43,8 +46,24 @@ def differing(hostvars: Mapping[str, Any], groups: Mapping[str, list[str]], host
         blocks = tuple(BLOCK.findall(seen.get("content") or ""))
         if blocks not in whole:
             whole[blocks] = machines <= names_in(blocks)
-        if seen.get("as_wanted") is False or (not whole[blocks] and names_all(hostvars[host])):
+        lacks_names = "content" in seen and not whole[blocks]
+        if seen.get("as_wanted") is False or (lacks_names and names_all(hostvars[host])):
             found.append(host)
+    return found
+
+
+def expect_restarts(looks: Mapping[str, dict], hostvars: Mapping[str, Any]) -> set[str]:
+    """Mark the daemons that need a restart once the hosts file has taken their machine's name off loopback. Return their machines.
+
+    looks: host -> the look at one component. The member's turn looks again, and restarts the daemon only if the name has moved.
+    """
+    found = set()
+    for host, seen in looks.items():
+        for daemon in seen.get("daemons", {}).values():
+            words = daemon.get("awaits_name")
+            if words and is_written(hostvars[host]) and hostvars[host].get("hosts_loopback", "release") == "release":
+                daemon["unread"] = daemon["unread"] or words
+                found.add(host)
     return found
 
 

@@ -46,12 +46,21 @@ def _waits_for_others(component: str, looks: Mapping[str, Looks]) -> bool:
     return False
 
 
+def _is_cut_off(component: str, seen: Mapping[str, Any]) -> bool:
+    """Return whether a member has no vote because it listens on loopback. A ZooKeeper server may vote over connections that it opens."""
+    on_loopback = any(daemon.get("loopback") for daemon in seen["daemons"].values())
+    return on_loopback and not (component == "zookeeper" and resize.serves(seen))
+
+
 def keep_voters_apart(component: str, rows: list[Row], looks: Mapping[str, Looks]) -> None:
     """Let a member that does not serve restart in a turn of its own, if it still votes or may serve again before its turn."""
     # Beside members that hang, a member may find its quorum only after their turns.
     waits = _waits_for_others(component, looks) or any(map(is_silent, looks[component].values()))
     for row in rows:
         seen = looks[component][row.host]
+        if row.state in (RESTART, INSTALL) and row.turn in (TURN_START, TURN_ROLL) and _is_cut_off(component, seen):
+            row.turn = TURN_START  # in a turn of its own, it might wait for members that are cut off too
+            continue
         if (
             row.turn != TURN_START
             or row.state not in (RESTART, INSTALL)

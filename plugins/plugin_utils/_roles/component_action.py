@@ -9,6 +9,7 @@ from typing import Any
 from ansible.utils.display import Display
 from ansible_collections.aurora.cluster.plugins.module_utils._renamed import tell
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Action
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import cluster_hosts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import MARK, name_command
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.typed_flags import list_bypassing_flags
@@ -90,6 +91,9 @@ class ComponentAction(Action):
         answer = self._execute_module("aurora.cluster.component_facts", options, task_vars=task_vars)
         for seen in component_looks(answer):
             seen[MARK] = name_command()
+            for daemon in seen.get("daemons", {}).values():
+                if daemon.get("loopback") and len(cluster_hosts(task_vars["groups"])) < 2:
+                    daemon["loopback"] = ""  # no other machine has to reach it
         if component:
             for seen in component_looks(answer):
                 seen["wanted"] = component.wanted()

@@ -158,7 +158,7 @@ def test_a_dead_source_fails_only_a_package_that_the_others_lack(found, update):
     missing, dead = failure({"msg": "Unable to locate mesos"}), failure({"msg": "vendor answers 404", "stale": True})
     answers = [*([] if update else [missing]), dead, {"changed": True} if found else missing]
     action = Mock(_module=Mock(side_effect=answers))
-    given = dict.fromkeys(("masked", "replaces", "fetch_only", "record", "bring"))
+    given = dict.fromkeys(("masked", "replaces", "fetch_only", "repair", "record", "bring"))
     given.update(packages=["mesos"], update=update)
     if found:
         assert ActionModule._with_lists(action, given, {"inventory_hostname": "one"}) == {"changed": True}

@@ -14,8 +14,9 @@ import pytest
 from ansible.module_utils.basic import AnsibleModule
 from ansible.module_utils.testing import patch_module_args
 from ansible_collections.aurora.cluster.plugins.module_utils import _ownership
+from ansible_collections.aurora.cluster.plugins.module_utils._look.data import list_their_data
 from ansible_collections.aurora.cluster.plugins.module_utils._ownership import Ownership
-from ansible_collections.aurora.cluster.plugins.modules import component_facts, component_files
+from ansible_collections.aurora.cluster.plugins.modules import component_files
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import ownership, states
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component import packed
 from members import fresh
@@ -262,7 +263,7 @@ def test_a_directory_with_the_users_files_does_not_become_a_data_directory(
     if deployed:
         machine.write()
     seen = fresh("mesos_master", ownership=machine.look(), state=state, directories=[str(photo.parent)])
-    seen["their_data"] = component_facts.list_their_data({"settings": settings, "own": ["wal"]}, seen)
+    seen["their_data"] = list_their_data({"settings": settings, "own": ["wal"]}, seen)
     assert seen["their_data"] == [str(photo)] * listed
     row = states.member_row("mesos_master", "a", seen, False, "")
     assert (row.state == "refused" and str(photo) in row.reason and "mesos_master_work_dir" in row.reason) == refused

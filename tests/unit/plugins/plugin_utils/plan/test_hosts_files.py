@@ -26,8 +26,8 @@ def test_status_sees_missing_names_in_the_text():
     """It has not composed the entries, and other lines of the file say nothing about the block."""
     whole, lacking = BLOCK.format("zk1 Agent1 agent2"), BLOCK.format("zk1 agent1") + "192.0.2.13 agent2\n"
     texts = {"zk1": machine(content=lacking), "agent1": machine(content=whole), "agent2": machine(content="::1 a")}
-    assert differing(texts, GROUPS, GROUPS["aurora_cluster"]) == ["zk1"]
-    for variable in ({"hosts_manage": "no"}, {"hosts_on_missing": "warn"}):
+    assert differing(texts, GROUPS, GROUPS["aurora_cluster"]) == ["zk1", "agent2"]
+    for variable in ({"hosts_manage": "no"}, {"hosts_on_missing": "warn"}, {"hosts_state": "absent"}):
         assert differing({"zk1": {**texts["zk1"], **variable}}, GROUPS, ["zk1"]) == []
 
 
