@@ -40,7 +40,7 @@ def test_each_job_is_recorded_and_has_once_succeeded(config):
 
 
 def test_porting_page_lists_each_exception():
-    page = (REPO / "docs/porting.md").read_text()
+    page = (REPO / "docs/porting.md").read_text() + (REPO / "docs/porting-older.md").read_text()
     for case in CASES.values():
         if "remedy" in case or "exception" in case:
             assert case["exception"] in page
