@@ -59,13 +59,22 @@ SECTION = """{table}
 
 - The cluster has `tls` and the embedded scheduler. Packages come from a cache on the same computer.
 - **Shell provisioner**: `tests/bench/provision.sh`, run on the same six machines one after another, as Vagrant does.
-  It gets the list of the packages that the first deployment installed, and the measurement fails if a machine ends with other packages.
   It sets up no passwords and no TLS.
-- **Empty tasks**: a playbook that asks each machine as often as the run without changes does, and does nothing else. It loads none of the collection's filters.
-- **To RUNNING**: from the start of the client to the scheduler's record of that state. `aurora job list` shows what the client's start and one call take.
+- **Empty tasks**: a playbook that asks each machine as often as the run without changes does, and does nothing else.
 - **`make up`** creates the machines, deploys a cluster without `tls` and with a balancer, and runs Hello World.
   The packages and the machines' image exist already.
 """
+DETAILS = """{table}
+
+- The shell provisioner gets the list of the packages that the first deployment installed. The measurement fails if a machine ends with other packages.
+- The empty tasks load none of the collection's filters.
+- **To RUNNING**: from the start of the client to the scheduler's record of that state. `aurora job list` shows what the client's start and one call take.
+"""
+# The rows that go to DETAILS.
+FIRST_STEPS = "First deployment: plays and tasks, and calls to a machine"
+EMPTY_TASKS = "Empty tasks"
+SAME_PROCESSOR = "Without changes: the controller's processor time"
+SAME_STEPS = "Without changes: plays and tasks, and calls to a machine"
 
 
 Row = tuple[str, str, str]  # what, figure, ratio
@@ -226,14 +235,14 @@ def measure_unchanged(bench: Bench, repeats: int) -> list[Row]:
     ]
     (same, said_same), (check, said_check), (empty, said_empty) = map(pick_middle, zip(*rounds, strict=True))
     return [
-        ("Empty tasks", said_empty, ""),
+        (EMPTY_TASKS, said_empty, ""),
         ("Run without changes", said_same, f"÷ empty tasks: {same.seconds / empty.seconds:.2f}"),
         (
-            "Its processor time on the controller",
+            SAME_PROCESSOR,
             f"{same.processor:.1f} s",
             f"÷ empty tasks: {same.processor / empty.processor:.2f}",
         ),
-        ("Its plays and tasks, and the times that it asks a machine", f"{same.steps} and {same.trips:.0f}", ""),
+        (SAME_STEPS, f"{same.steps} and {same.trips:.0f}", ""),
         ("`--check` without changes", said_check, f"÷ empty tasks: {check.seconds / empty.seconds:.2f}"),
     ]
 
@@ -269,7 +278,7 @@ def measure(bench: Bench, options: argparse.Namespace) -> list[Row]:
     return [
         ("Shell provisioner, six machines", f"{shell:.1f} s{spread(shells)}", ""),
         ("First deployment, the same machines", said_first, f"÷ shell provisioner: {first.seconds / shell:.2f}"),
-        ("Its plays and tasks, and the times that it asks a machine", f"{first.steps} and {first.trips:.0f}", ""),
+        (FIRST_STEPS, f"{first.steps} and {first.trips:.0f}", ""),
         *rows,
     ]
 
@@ -308,6 +317,14 @@ def measure_growth(bench: Bench, counts: list[int]) -> list[Row]:
     return rows
 
 
+def write_sections(rows: list[Row]) -> None:
+    head = ("What", "Figure", "Ratio")
+    details = [row for row in rows if row[0] in (FIRST_STEPS, EMPTY_TASKS, SAME_PROCESSOR, SAME_STEPS)]
+    others = [row for row in rows if row not in details]
+    write_section("Deployment", __file__, SECTION.format(table=format_table(head, others)))
+    write_section("Details of the deployment", __file__, DETAILS.format(table=format_table(head, details)))
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description="Measure a cluster on this computer.")
     parser.add_argument("--runs", type=int, default=1, help="first deployments")
@@ -321,7 +338,7 @@ def main() -> None:
             rows = measure(bench, arguments)
         finally:
             bench.play("playbooks/destroy.yml")
-    write_section("Deployment", __file__, SECTION.format(table=format_table(("What", "Figure", "Ratio"), rows)))
+    write_sections(rows)
 
 
 if __name__ == "__main__":
