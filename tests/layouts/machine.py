@@ -392,6 +392,9 @@ def main() -> None:
         os.read(ready, 1)
     print("ready", flush=True)
     sys.stdin.read()  # until who started them is gone
+    # The kernel would remove the links only some time after the machines' end, and the next test needs their names.
+    for number in range(len(machines)):
+        subprocess.run(["ip", "link", "delete", f"machine{number}"], check=False)
 
 
 if __name__ == "__main__":
