@@ -10,15 +10,13 @@
   tasks:
     - name: Gather facts about the machine and its components
       aurora.cluster.machine_info:
-        components: "{{ 'all' | aurora.cluster._components | select('in', group_names) }}"
-        directories: "{{ hostvars | aurora.cluster.machine_directories(groups, inventory_hostname) }}"
+        preflight: true
         units: "{{ inventory_hostname | aurora.cluster.cluster_units(groups, hostvars) }}"
-        compare_firewall: true
       register: _common_machine
 
-    - name: Skip unreachable machines
+    - name: Skip machines that cannot run modules
       ansible.builtin.meta: end_host
-      when: _common_machine | aurora.cluster._is_unreachable
+      when: _common_machine.asked is not defined or _common_machine | aurora.cluster._is_unreachable
 
     - name: Check the running cluster
       aurora.cluster.cluster_state:

@@ -24,6 +24,16 @@ options:
     type: list
     elements: str
     default: []
+  executor:
+    description: The path of Aurora's executor. If it is given, that file must exist, and programs must be able to start in O(work_dir).
+    type: str
+    default: ""
+    version_added: 1.3.0
+  work_dir:
+    description: The agent's work directory.
+    type: str
+    default: ""
+    version_added: 1.3.0
   timeout:
     description: Seconds to wait. The units are checked at least once.
     type: int
@@ -57,6 +67,7 @@ units:
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
+from ansible_collections.aurora.cluster.plugins.module_utils._look.executor import list_obstacles
 from ansible_collections.aurora.cluster.plugins.module_utils._look.running import deployed_units, wait_for_units
 
 REMEDY = "Correct the cause that the log shows, if any. aurora.cluster.site starts stopped units."
@@ -68,6 +79,8 @@ def main() -> None:
         argument_spec={
             "components": {"type": "list", "elements": "str", "default": []},
             "units": {"type": "list", "elements": "str", "default": []},
+            "executor": {"type": "str", "default": ""},
+            "work_dir": {"type": "str", "default": ""},
             "timeout": {"type": "int", "default": 0},
         },
         supports_check_mode=True,
@@ -77,6 +90,10 @@ def main() -> None:
     units = list(dict.fromkeys(module.params["units"] + deployed_units(module.params["components"])))
     if problems := wait_for_units(module.run_command, units, module.params["timeout"]):
         module.fail_json(msg="\n\n".join([*problems, REMEDY]), units=units)
+    if module.params["executor"] and (
+        obstacles := list_obstacles(module.params["executor"], module.params["work_dir"])
+    ):
+        module.fail_json(msg=f"The cluster is unhealthy: {'; '.join(obstacles)}.", units=units)
     module.exit_json(changed=False, units=units)
 
 

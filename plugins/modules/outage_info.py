@@ -47,9 +47,15 @@ connections:
   returned: always
   type: dict
 errors:
-  description: For each unit, the C(line) with its last error, and whether its state is C(unreadable).
+  description: For each unit, the C(line) with its last error, and whether its state is C(unreadable). Also its C(last_lines) and C(restarts).
   returned: always
   type: dict
+unresolved:
+  description: The members whose names the machine cannot resolve.
+  returned: always
+  type: list
+  elements: str
+  version_added: 1.3.0
 """
 
 import errno
@@ -60,9 +66,10 @@ from concurrent.futures import ThreadPoolExecutor
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 from ansible_collections.aurora.cluster.plugins.module_utils._look.cluster_health import AT_ONCE
-from ansible_collections.aurora.cluster.plugins.module_utils._look.last_error import read_last_error
+from ansible_collections.aurora.cluster.plugins.module_utils._look.last_error import read_last_error, read_traces
 
 TIMEOUT = 4  # seconds; enough for three attempts of TCP
+UNRESOLVED = "cannot resolve the name"
 
 
 def try_connection(host: str, ports: list[int]) -> str:
@@ -71,6 +78,8 @@ def try_connection(host: str, ports: list[int]) -> str:
     for port in ports:
         try:
             socket.create_connection((host, port), TIMEOUT).close()
+        except socket.gaierror as error:
+            return f"{host}:{port}: {UNRESOLVED}: {error.strerror}"
         except OSError as error:
             reason = f"{host}:{port}: {error.strerror or error}"
         else:
@@ -99,7 +108,8 @@ def main() -> None:
         supports_check_mode=True,
     )
     # Before the connections, which daemons may log as errors.
-    errors = {unit: read_last_error(module.run_command, unit) for unit in module.params["units"]}
+    run = module.run_command
+    errors = {unit: {**read_last_error(run, unit), **read_traces(run, unit)} for unit in module.params["units"]}
     attempts = {}
     with ThreadPoolExecutor(AT_ONCE) as pool:
         for component, members in module.params["members"].items():
@@ -109,7 +119,10 @@ def main() -> None:
     connections: dict[str, dict[str, str]] = {}
     for (host, component), attempt in attempts.items():
         connections.setdefault(host, {})[component] = attempt.result()
-    module.exit_json(changed=False, connections=connections, errors=errors)
+    unresolved = [
+        host for host, reasons in connections.items() if all(UNRESOLVED in reason for reason in reasons.values())
+    ]
+    module.exit_json(changed=False, connections=connections, errors=errors, unresolved=unresolved)
 
 
 if __name__ == "__main__":

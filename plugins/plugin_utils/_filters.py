@@ -161,6 +161,7 @@ class FilterModule(Filters):
             "_acl_hosts": hosts_of_plays.list_acl_hosts,
             "_describe_faults": failures.describe_faults,
             "_describe_obstacles": failures.describe_obstacles,
+            "_executor": asked.find_executor,
             "_asker": answers.choose_asker,
             "_hosts_to_examine": answers.list_hosts_to_examine,
             "_members_to_reach": answers.list_members_to_reach,

@@ -49,6 +49,7 @@ USERS = (
 # What a package's programs look like where it matters to a module.
 PROGRAMS = {
     "aurora-scheduler": {"/usr/sbin/aurora-scheduler": "#!/usr/bin/python3\nPK"},
+    "aurora-executor": {"/usr/share/aurora/bin/thermos_executor.pex": "#!/bin/sh\n"},
     "aurora-tools": {"/usr/bin/aurora": "#!/bin/sh\n"},
     **{
         name: {f"/etc/systemd/system/{name}.service": "[Service]\n"}

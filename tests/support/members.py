@@ -49,6 +49,23 @@ SETTINGS = {
 }
 UNITS = {name: component.units[0] for name, component in COMPONENTS.items() if component.units}
 GROUP = ["a", "b", "c"]
+# What machine_info returns of a machine that passes preflight.
+MACHINE = {
+    "problem": None,
+    "system": {"id": "debian", "version": "12", "name": "Debian GNU/Linux 12 (bookworm)"},
+    "service_manager": "systemd",
+    "architecture": "x86_64",
+    "python": {"version": "3.11.2", "executable": "/usr/bin/python3"},
+    "user": {"name": "root", "id": 0},
+    "memory_mb": 2000,
+    "clock_offset": 0.4,
+    "addresses": ["127.0.0.0/8", "10.0.0.1", "::1", "fe80::1", "fd00::1"],
+    "cgroup_controllers": [],
+    "directories": [],
+    "silent_proxies": {},
+    "listening": [],
+    "outgoing_ports": [[32768, 60999]],
+}
 
 
 def member(component: str, mode: str = "follower", **changes) -> dict:

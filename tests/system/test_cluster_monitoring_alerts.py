@@ -13,7 +13,13 @@ ROOT = Path(__file__).parents[2]
 RULES = ROOT / "roles/cluster_monitoring/files/rules.yml"
 PROMTOOL = ROOT / ".cache/promtool"
 DAY = 86400
+AURORA = "master_frameworks_Aurora_5e1c_9a_0000"
 HEALTHY = {
+    'master_frameworks_active{machine="a"}': 2,
+    'master_frameworks_active{machine="b"}': 0,
+    f"{AURORA}_subscribed": 1,
+    f"{AURORA}_events_subscribed": 1,
+    "master_frameworks_Aurora_5e1c_9a_0001_subscribed": 0,  # an earlier framework
     'up{component="zookeeper", instance="a:2181", machine="a"}': 1,
     'up{component="mesos_master", instance="a:5050", machine="a"}': 1,
     'up{component="aurora_scheduler", instance="a:8081", machine="a"}': 1,
@@ -68,6 +74,7 @@ WRONG = {
     "NoMesosLeader": {'master_elected{machine="a"}': None},
     "MasterHasNoRegistry": {'registrar_log_recovered{machine="b"}': 0},
     "NoAuroraLeader": {'framework_registered{machine="b"}': 1},
+    "AuroraFrameworkInactive": {f"{AURORA}_subscribed": 0},
     "AgentIsNotRegistered": {'slave_registered{machine="a"}': 0},
     # The embedded scheduler leaves out a state that no task has.
     "ServiceKeepsCrashing": {'task_store_THROTTLED{machine="a"}': "1 stale 1 1 stale " * 4},
@@ -86,6 +93,7 @@ WRONG = {
     "AuthorityExpiresSoon": {'authority_expiry_seconds{machine="a"}': 29 * DAY},
 }
 OTHER_CAUSES = [
+    ("AuroraFrameworkInactive", {'master_frameworks_active{machine="a"}': 0}),
     ("DiskIsReadOnly", {'node_filesystem_emergency_ro{machine="a", mountpoint="/"}': 1}),
     ("NoMesosLeader", {'registrar_state_store_ms{machine="a"}': None}),
     ("AgentIsNotRegistered", {'slave_registered{machine="b"}': 1}),
@@ -128,6 +136,8 @@ def test_each_alert_fires_for_its_cause_alone(promtool, tmp_path):
     cases = [
         case(HEALTHY, []),
         case({}, []),
+        case({"master_elected": 1, "master_frameworks_active": 0}, []),  # an inventory without schedulers
+        case({**HEALTHY, f"{AURORA}_subscribed": "1x18 0 0"}, []),  # a failover
         case({'certificate_expired{machine="a"}': 1}, ["CertificateHasExpired", "DaemonDoesNotAnswer"]),
         *(case({**HEALTHY, **wrong}, [alert]) for alert, wrong in [*WRONG.items(), *OTHER_CAUSES]),
     ]

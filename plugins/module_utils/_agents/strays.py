@@ -9,14 +9,14 @@ from typing import Any
 from ansible_collections.aurora.cluster.plugins.module_utils._agents.maintenance import TIMEOUT, Mesos
 from ansible_collections.aurora.cluster.plugins.module_utils._leader import Leader
 from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import fetch_json
+from ansible_collections.aurora.cluster.plugins.module_utils._look.framework import looks_like_aurora
 
 
 def _list_frameworks(state: dict[str, Any], hostnames: list[str]) -> list[dict[str, Any]]:
     """Return the frameworks of this cluster's schedulers. Another framework may run on the same machine."""
     found = []
     for framework in state["frameworks"]:
-        has_thermos = any(task.get("executor_id", "").startswith("thermos-") for task in framework["tasks"])
-        if framework.get("hostname") in hostnames and (has_thermos or framework["name"].lower() == "aurora"):
+        if framework.get("hostname") in hostnames and looks_like_aurora(framework):
             found.append(framework)
     return found
 

@@ -5,10 +5,12 @@
 from __future__ import annotations
 
 import http.client
+import time
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
+from ansible_collections.aurora.cluster.plugins.module_utils._look import framework
 from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import LEADING, ask_member
 from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import fetch_json
 
@@ -44,8 +46,19 @@ def _tasks(state: dict) -> list[dict]:
     ]
 
 
+def _see_framework(state: dict, schedulers: list[dict], host: str, port: int, timeout: float) -> dict:
+    def count_active() -> float:
+        return fetch_json(host, port, "/metrics/snapshot", timeout)["master/frameworks_active"]
+
+    found = framework.find_framework(state, schedulers)
+    return {
+        "framework": framework.judge_framework(state, found, count_active),
+        "failed_launches": framework.describe_failed_launches(state, found, time.time()) if found else [],
+    }
+
+
 def see(members: dict[str, list[dict]], timeout: float) -> dict:
-    """Return members (component -> host -> answer), and the agents and active tasks that the leading master knows."""
+    """Return members (component -> host -> answer), and the agents, active tasks and framework that the leading master knows."""
     questions = [(component, member) for component, group in members.items() for member in group]
     with ThreadPoolExecutor(AT_ONCE) as pool:
         answers = list(pool.map(lambda question: ask_member(*question, timeout), questions))
@@ -53,12 +66,16 @@ def see(members: dict[str, list[dict]], timeout: float) -> dict:
     for (component, member), answer in zip(questions, answers):
         said[component][member["host"]] = answer
     seen: dict = {"members": said, "agents": [], "tasks": []}
+    if schedulers := members.get("aurora_scheduler"):
+        seen.update(framework=framework.UNKNOWN, failed_launches=[])
     for host in leading(said.get("mesos_master", {})):
         if not said["mesos_master"][host]["healthy"]:
             continue
         try:
             state = fetch_json(host, said["mesos_master"][host]["port"], "/state", timeout)
             seen.update(agents=_agents(state), tasks=_tasks(state))
+            if schedulers:
+                seen.update(_see_framework(state, schedulers, host, said["mesos_master"][host]["port"], timeout))
         except REQUEST_ERRORS as error:
             said["mesos_master"][host].update(
                 healthy=False, message=f"failed to get agents and tasks from the leading master: {error}"
@@ -84,9 +101,25 @@ def leaderless(seen: dict) -> list[str]:
     return found
 
 
+def blame_for_framework(seen: dict) -> list[tuple[str, str]]:
+    """Return component and host of the leader that must restart before Aurora gets offers again. Without a leader, that is the fault."""
+    component = {framework.REMOVED: "mesos_master", framework.INACTIVE: "aurora_scheduler"}.get(
+        seen.get("framework", ""), ""
+    )
+    answers = seen["members"].get(component, {})
+    return [(component, host) for host in leading(answers) if answers[host]["healthy"]]
+
+
+def may_be_failover(seen: dict) -> bool:
+    """A new master has not yet heard from the scheduler, or a new scheduler is about to register."""
+    schedulers = seen["members"].get("aurora_scheduler", {})
+    return seen.get("framework") == framework.INACTIVE and bool(leading(schedulers))
+
+
 def problems(seen: dict, names: list[str]) -> list[str]:
     """Return the reasons why the cluster is unhealthy. names: the tasks that must run, with one entry for each instance."""
-    found = leaderless(seen)
+    found = [f"{name} on {host}: {framework.PROBLEMS[seen['framework']]}" for name, host in blame_for_framework(seen)]
+    found += leaderless(seen)
     # An agent that an operator has drained gets no tasks, but is not a problem.
     active = {agent["id"] for agent in seen["agents"] if agent["active"] or agent.get("drained")}
     for component, answers in seen["members"].items():

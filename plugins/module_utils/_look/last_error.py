@@ -10,6 +10,7 @@ from typing import TypedDict
 from ansible_collections.aurora.cluster.plugins.module_utils._look.unit import Run, log, show
 
 LINES = 100
+SHOWN = 10  # systemd adds about five lines to each failed start
 LONGEST = 300  # characters of a quoted line
 STARTED = re.compile(r"^Started .*\.$", re.MULTILINE)
 # What ZooKeeper and LevelDB say of files that they cannot start with. A full disk or a missing right has other words.
@@ -35,6 +36,11 @@ class LastError(TypedDict):
     unreadable: bool  # whether the daemon says that it cannot read its state
 
 
+class Traces(TypedDict):
+    last_lines: list[str]
+    restarts: int  # by systemd, since the unit was last started on purpose
+
+
 def select_error(journal: str, starts: int) -> LastError:
     """Return the last error since the last few starts. An error from before a repair must not be quoted."""
     lines = "\n".join(STARTED.split(journal)[-starts:]).splitlines()
@@ -48,3 +54,11 @@ def select_error(journal: str, starts: int) -> LastError:
 def read_last_error(run: Run, unit: str) -> LastError:
     # After a restart by systemd, the reason is in the attempt before.
     return select_error(log(run, unit, LINES), 2 if show(run, unit).just_restarted else 1)
+
+
+def read_traces(run: Run, unit: str) -> Traces:
+    """Return the end of the attempt that has ended last, if systemd has just begun another one."""
+    state, attempts = show(run, unit), STARTED.split(log(run, unit, LINES))
+    journal = attempts[-2] if state.just_restarted and len(attempts) > 1 else "".join(attempts)
+    lines = [line[:LONGEST] for line in journal.splitlines() if line.strip()]
+    return {"last_lines": lines[-SHOWN:], "restarts": state.restarts}

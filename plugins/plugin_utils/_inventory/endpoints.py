@@ -141,9 +141,13 @@ def members(hosts: list[str], hostvars: Hostvars, component: str) -> list[dict[s
 
 def cluster_members(groups: Groups, hostvars: Hostvars) -> dict[str, list[dict[str, object]]]:
     """Return the members of every component that has a daemon, in the format of the module cluster_state."""
-    return {
+    found = {
         component: members(groups[component], hostvars, component) for component in DAEMONS if groups.get(component)
     }
+    for member in found.get("aurora_scheduler", []):
+        if name := hostvars[str(member["host"])].get("aurora_scheduler_hostname"):
+            member["hostname"] = str(name)  # with which the scheduler registers its framework
+    return found
 
 
 def scheduler_addresses(hostvars: Hostvars, groups: Groups) -> dict[str, list[str]]:

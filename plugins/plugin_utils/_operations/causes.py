@@ -7,13 +7,15 @@ from __future__ import annotations
 import datetime
 import re
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
-from enum import IntEnum, auto
+from dataclasses import replace
 from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import LEADING
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import contradictions
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import OUTAGE, Groups, Looks
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.faults import SEPARATE, SYMPTOMS, Fault, Kind
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.findings import Findings
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import Loss
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
@@ -23,35 +25,9 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.asked im
 Answers = Mapping[str, Mapping[str, Mapping[str, Any]]]  # component -> host -> answer
 
 
-class Kind(IntEnum):
-    """A machine's first kind is its cause."""
-
-    UNREACHABLE = auto()
-    DISK = auto()
-    CUT_OFF = auto()
-    DOUBTED = auto()
-    LOST = auto()
-    EXPIRED = auto()
-    MISSING = auto()
-    STOPPED = auto()
-    HANGS = auto()
-    FAILS = auto()
-    IDLE = auto()
-    UNFINISHED = auto()
-
-
-# A daemon also shows these when another machine is at fault.
-SYMPTOMS = (Kind.FAILS, Kind.IDLE)
+TRACED = 3  # daemons whose last lines are shown
 # No restart ends this error of ZooKeeper. The survivor of a lost majority has it too, and must keep its state.
 AHEAD = re.compile(r"Leaders epoch, \w+ is less than accepted epoch")
-
-
-@dataclass(frozen=True)
-class Fault:
-    host: str
-    kind: Kind
-    text: str
-    component: str = ""  # "" for the whole machine
 
 
 def _name_disk_fault(said: str) -> str:
@@ -124,6 +100,7 @@ def _find_unit_faults(
     answer: Mapping[str, Any] | None,
     errors: Mapping[str, Any],
     majority_lost: bool,
+    findings: Findings,
 ) -> Iterator[Fault]:
     expired = list_expired(component, seen)
     if component == "cluster_monitoring":  # a restore renews only the other certificates
@@ -141,7 +118,10 @@ def _find_unit_faults(
             kind, words = Kind.LOST, "cannot read its state"
         elif AHEAD.search(error.get("line", "")) and not majority_lost:
             kind, words = Kind.LOST, "has a state that its leader does not accept"
-        yield Fault(host, kind, f"{unit.removesuffix('.service')} {words}{_quote(error)}", component)
+        fault = Fault(host, kind, f"{unit.removesuffix('.service')} {words}", component, unit)
+        if kind in (Kind.STOPPED, *SYMPTOMS):
+            fault = contradictions.explain_failure(fault, seen, findings)
+        yield fault if fault.kind in SEPARATE or not error else replace(fault, text=fault.text + _quote(error))
 
 
 def _quote(error: Mapping[str, Any]) -> str:
@@ -180,6 +160,8 @@ def _drop_consequences(faults: list[Fault], groups: Groups, leaderless: list[str
         if any(needed in leaderless or needed in waiting for needed in needs):
             waiting.add(component)
     for fault in faults:
+        if fault.kind == Kind.REMOVED:  # the master rejects each scheduler that registers
+            waiting.add("aurora_scheduler")
         for component in leaderless if fault.kind not in SYMPTOMS else []:
             if fault.component in ("", component) and fault.host in groups[component]:
                 waiting.add(component)
@@ -187,15 +169,25 @@ def _drop_consequences(faults: list[Fault], groups: Groups, leaderless: list[str
 
 
 def find_faults(
-    hostvars: Any, groups: Groups, looks: Looks, answers: Answers, losses: Mapping[str, Loss]
+    hostvars: Any,
+    groups: Groups,
+    looks: Looks,
+    state: Mapping[str, Any],
+    losses: Mapping[str, Loss],
+    findings: Findings,
 ) -> list[Fault]:
-    """Return the faults that need a remedy, the most basic first."""
-    hosts = groups.get("aurora_cluster", [])
+    """Return the faults that need a remedy, the most basic first. state: what the module cluster_state saw."""
+    hosts, answers = groups.get("aurora_cluster", []), state["members"]
     examined = {host: raw(hostvars, host).get(OUTAGE, {}) for host in hosts}
     faults = [fault for host in hosts if (fault := _find_machine_fault(hostvars, groups, host))]
     # An empty machine does not have the names of its peers yet.
     deployed = {host for found in looks.values() for host, seen in found.items() if seen.get("settings") is not None}
     tried = {host: said["connections"] for host, said in examined.items() if "connections" in said and host in deployed}
+    for host in hosts:
+        unresolved = [peer for peer in examined[host].get("unresolved", []) if peer in deployed]
+        if host in deployed and (fault := contradictions.find_name_fault(host, looks, unresolved, findings)):
+            faults.append(fault)
+            tried.pop(host, None)
     faults += find_cuts(tried, answers)
     out = {fault.host for fault in faults}
     for component, seen_by_host in looks.items():
@@ -208,22 +200,39 @@ def find_faults(
                 faults.append(lost)
             else:
                 answer = answers.get(component, {}).get(host)
-                faults += _find_unit_faults(component, host, seen, answer, errors, majority_lost)
+                faults += _find_unit_faults(component, host, seen, answer, errors, majority_lost, findings)
+    faults += contradictions.find_launch_faults(hostvars, looks, findings)
+    faults += contradictions.find_framework_faults(state)
     for host in looks["zookeeper"]:
         if not faults and "/aurora" in raw(hostvars, host).get("_common_acls", {}).get("closed", []):
             text = "a run was left unfinished: the ACL of the znode /aurora, where services announce themselves, is not set"
             faults.append(Fault(host, Kind.UNFINISHED, text))
     faults = _drop_consequences(faults, groups, list_leaderless(groups, answers))
-    explained = {fault.host for fault in faults if fault.kind not in SYMPTOMS}
+    explained = {fault.host for fault in faults if fault.kind not in SYMPTOMS + SEPARATE}
     faults = [fault for fault in faults if fault.kind not in SYMPTOMS or fault.host not in explained]
     return sorted(faults, key=lambda fault: fault.kind)
 
 
 def describe_causes(faults: list[Fault]) -> list[str]:
-    """Return one line for each machine, with its faults of the first kind."""
+    """Return one line for each machine, with its faults of the first kind, and those that this kind does not explain."""
     first: dict[str, Kind] = {}
     texts: dict[str, list[str]] = {}
     for fault in faults:
-        if first.setdefault(fault.host, fault.kind) == fault.kind:
+        if fault.kind in SEPARATE or first.setdefault(fault.host, fault.kind) == fault.kind:
             texts.setdefault(fault.host, []).append(fault.text)
     return [f"{host}: {'; '.join(dict.fromkeys(said))}" for host, said in texts.items()]
+
+
+def describe_unknown(faults: list[Fault], hostvars: Any) -> list[str]:
+    """Return what is known of the first daemons whose cause no comparison has found. A logged error need not be the cause."""
+    lines = []
+    for fault in [fault for fault in faults if fault.kind in SYMPTOMS][:TRACED]:
+        unit = fault.unit.removesuffix(".service")
+        said = f"The cause for {unit} on {fault.host} is {'not certain' if fault.kind == Kind.DIFFERS else 'unknown'}."
+        traces = raw(hostvars, fault.host).get(OUTAGE, {}).get("errors", {}).get(fault.unit, {})
+        if "last_lines" in traces:
+            lines.append(f"{said} Restarts by systemd: {traces['restarts']}. The last lines of journalctl -u {unit}:")
+            lines += [f"  {line}" for line in traces["last_lines"]]
+        else:
+            lines.append(f"{said} Read journalctl -u {unit} on that machine.")
+    return lines

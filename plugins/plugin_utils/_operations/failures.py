@@ -13,6 +13,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers
     collect_looks,
     merge_answers,
 )
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.findings import Findings
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import find_losses
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.recovery_terms import describe_loss
@@ -23,7 +24,8 @@ ADVICE = "aurora.cluster.status prints the remedy."
 def describe_faults(hostvars: Any, groups: Groups) -> str:
     """The filter _describe_faults: return the causes that status would name, after a fresh look; "" for a healthy cluster."""
     looks = collect_looks(hostvars, groups)
-    faults = causes.find_faults(hostvars, groups, looks, merge_answers({}, looks), find_losses(looks, groups))
+    state = {"members": merge_answers({}, looks)}
+    faults = causes.find_faults(hostvars, groups, looks, state, find_losses(looks, groups), Findings())
     lines = [f"- {cause}" for cause in causes.describe_causes(faults)]
     return "\n".join(["The cluster is unhealthy:", *lines, ADVICE]) if lines else ""
 

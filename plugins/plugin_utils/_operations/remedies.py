@@ -9,21 +9,28 @@ from dataclasses import replace
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import Looks
-from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.causes import Fault, Kind
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import ways_out
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.faults import Fault, Kind
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.findings import Findings
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import table, ways_out
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import Loss, find_damaged_file
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.resize import majority
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import REFUSED
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.turns import is_healthy
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.steps import Step
 
 # What aurora.cluster.site does about a fault.
 SITE = {
+    Kind.NAMES: "Write the hosts files, and restart the daemons that listen at a wrong address.",
     Kind.EXPIRED: "Renew the certificates.",
     Kind.MISSING: "Install the missing daemons.",
     Kind.STOPPED: "Start the stopped daemons.",
     Kind.HANGS: "Restart the daemons that hang.",
-    Kind.FAILS: "Correct what the last error names, and then start the daemon.",
+    Kind.BLOCKED: "After the steps above, start the daemons.",
+    Kind.INCOMPLETE: "Install the missing programs.",
+    Kind.NO_EXECUTOR: "Install the executor.",
+    Kind.DIFFERS: "Write the files of the failing daemons as the inventory has them.",
+    Kind.FAILS: "Find the cause in the daemon's log, correct it, and then start the daemon.",
     Kind.UNFINISHED: "Finish the run.",
 }
 # No count shows which side is right, because a server can also have missed deletions.
@@ -63,6 +70,10 @@ def advise_on_machines(faults: list[Fault], local: bool) -> list[str]:
         steps.append(
             f"Repair the network, the firewall or the hosts file of {join_names(cut_off)}. Restart nothing: the daemons join again by themselves."
         )
+    if bare := _list_hosts(faults, Kind.NO_OWN_EXECUTOR):
+        steps.append(
+            f"Put the executor on {join_names(bare)}, or correct aurora_scheduler_executor_path. aurora.cluster.site does not install that file."
+        )
     return steps
 
 
@@ -95,12 +106,23 @@ def advise_restore(
     return [ways_out.advise_survivor(next(iter(sources.values())), list(sources))]
 
 
-def advise_site(purpose: str, refused: bool) -> Step:
-    if refused:
-        return Step(
-            "Start the stopped daemons with systemctl start UNIT on their machines. aurora.cluster.site would refuse to run; see the plan below for details."
-        )
-    return Step(purpose, "site")
+def quote_refusals(faults: list[Fault], findings: Findings, steps: list[Step]) -> list[str]:
+    """Return the refusals of site in their own words, which have the remedy. Lost state and disks have their own steps."""
+    disks = tuple(fault.text.partition(": ")[2] for fault in faults if fault.kind == Kind.DISK)
+    said = [line for line in findings.preflight.lines() if not line.endswith(disks)]
+    advised = {fault.component for fault in faults if fault.kind in (Kind.LOST, Kind.DOUBTED)}
+    rows = [row for row in findings.rows if row["state"] == REFUSED and row["component"] not in advised]
+    said += table.refusals([row for row in rows if "way_out" not in row or Step(**row["way_out"]) not in steps])
+    return [*filter(None, [findings.refusal]), *(f"aurora.cluster.site would refuse {text}" for text in said)]
+
+
+def _advise_start_by_hand(faults: list[Fault]) -> list[Step]:
+    stopped: dict[str, list[str]] = {}
+    for fault in faults:
+        if fault.kind == Kind.STOPPED:
+            stopped.setdefault(fault.unit.removesuffix(".service"), []).append(fault.host)
+    text = "While aurora.cluster.site refuses to run,"
+    return [Step(text, hosts=hosts, systemctl=f"start {unit}") for unit, hosts in stopped.items()]
 
 
 def advise_on_daemons(faults: list[Fault], leaderless: list[str], refusals: list[Step | None]) -> list[Step]:
@@ -114,9 +136,20 @@ def advise_on_daemons(faults: list[Fault], leaderless: list[str], refusals: list
         # A stopped daemon that has nothing to do with a refusal must not wait until the operator accepts a loss.
         if _list_hosts(faults, Kind.EXPIRED) or _list_hosts(faults, Kind.HANGS):
             site = [step for step in refusals if step and step not in (*rejoins, ways_out.REPAIR_OTHERS)]
-        site.append(advise_site(" ".join(purposes), bool(refusals) and not rejoins and not site))
+        if refusals and not rejoins and not site:
+            site = _advise_start_by_hand(faults)
+        site.append(Step(" ".join(purposes), "site"))
     # A member can join only a quorum that serves.
     steps = site + rejoins if leaderless or _list_hosts(faults, Kind.EXPIRED) else rejoins + site
+    if masters := _list_hosts(faults, Kind.REMOVED):
+        # site waits for a scheduler that has registered. But the leader restarts only if the other masters serve.
+        place = (
+            len(steps)
+            if any(fault.component == "mesos_master" for fault in faults if fault.kind != Kind.REMOVED)
+            else 0
+        )
+        text = "Restart the leading master, which then forgets the removal. Aurora then starts its tasks again."
+        steps.insert(place, Step(text, "restart", {"restart_components": "mesos_master"}, masters))
     for component, hosts in _group_by_component(faults, Kind.IDLE).items():
         if COMPONENTS[component].units:
             text = f"If this lasts for two minutes, restart {component} on {join_names(hosts)}."

@@ -19,17 +19,17 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.route_su
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import cluster_name
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import causes, remedies
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import (
     collect_looks,
     find_state,
     find_unit_states,
-    list_divergences,
     merge_answers,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.backup import age
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.backup_timer import read_timer
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.diagnosis import diagnose_cluster
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.findings import compare_machines
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.summary import (
     cluster_units,
     describe_machine,
@@ -40,9 +40,8 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.deployed_secr
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.difference import archive_version
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.firewalls import UNSAFE
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import find_losses
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import cluster_plan
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import REFUSED, SAME
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import SAME
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import (
     aligned,
     grouped,
@@ -242,40 +241,8 @@ def _by_name(groups: Mapping, hostvars: Mapping, rows: list[tuple], state: Mappi
     }
 
 
-def diagnose_cluster(
-    groups: Mapping,
-    hostvars: Mapping,
-    looks: dict,
-    state: Mapping,
-    units: Mapping[str, str],
-    rows: list[dict],
-    backup: str,
-) -> tuple[list[str], list[str], list[Step]]:
-    """Return one cause for each machine, the steps for causes outside the cluster, and the commands.
-
-    units: machine -> its units that are not active. rows: the plan of site.
-    """
-    refusals = [Step(**row["way_out"]) if "way_out" in row else None for row in rows if row["state"] == REFUSED]
-    refused = bool(refusals)
-    losses = find_losses(looks, groups)
-    faults = causes.find_faults(hostvars, groups, looks, state["members"], losses)
-    known = {host for seen_by_host in looks.values() for host, seen in seen_by_host.items() if "daemons" in seen}
-    known |= {fault.host for fault in faults}
-    problems = causes.describe_causes(faults)
-    problems += [f"{host}: {said}" for host, said in units.items() if host not in known]
-    diverged = list_divergences(hostvars)
-    problems += diverged if faults else state["problems"]
-    silent = [fault.host for fault in faults if fault.kind == causes.Kind.UNREACHABLE]
-    local = all(read(hostvars[host], "aurora_cluster_provider") == "local" for host in silent)
-    outside = remedies.advise_on_machines(faults, local)
-    commands = remedies.advise_in_doubt(faults, refused) or remedies.advise_restore(faults, groups, losses, backup)
-    if not commands:
-        commands = remedies.advise_on_daemons(faults, causes.list_leaderless(groups, state["members"]), refusals)
-    if diverged:
-        outside.append(remedies.COMPARE_SERVERS)
-    if problems and not outside and not commands:
-        commands = [remedies.advise_site("Start the daemons, and see the log of any that fail.", refused)]
-    return problems, outside, commands
+def _shorten(lines: list[str]) -> list[str]:
+    return [*lines[:MANY], f"and {len(lines) - MANY} more"] if len(lines) > MANY else list(lines)
 
 
 def verdict(name: str, problems: list[str], advice: list[str]) -> list[str]:
@@ -284,8 +251,7 @@ def verdict(name: str, problems: list[str], advice: list[str]) -> list[str]:
         return [f"{name} is healthy"]
     return [
         f"{name} is unhealthy:",
-        *(f"- {problem}" for problem in problems[:MANY]),
-        *([f"- and {len(problems) - MANY} more"] if len(problems) > MANY else []),
+        *(f"- {problem}" for problem in _shorten(problems)),
         "What to do:",
         *(f"- {step}" for step in advice),
     ]
@@ -357,8 +323,16 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
     ]
     if timer:
         facts.append(("Backup timer", timer.problem or f"runs {timer.schedule}"))
+    if state.get("framework") == UNKNOWN:
+        facts.append(
+            ("Framework", f"{UNKNOWN}: no master of this inventory shows whether Aurora's framework is active")
+        )
+    warnings = [*map(str, remedies.warn_of_damaged_files(looks, groups)), *_shorten(state.get("failed_launches", []))]
     if empty := [name for name, route in routes.items() if route["instances"] == []]:
         facts.append(("Routes", f"no healthy instance, so requests get status 503: {', '.join(empty)}"))
+        warnings.insert(
+            0, f"Warning: these routes have no healthy instance, so their requests fail: {', '.join(empty)}"
+        )
     if deployed := certificates(groups, hostvars):
         facts.append(("Certificates", _first_expiry(deployed)))
     if silent:
@@ -373,16 +347,20 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
     elif other_secrets:
         facts.append(("Plan", f"aurora.cluster.site would refuse to run. {other_secrets}"))
     pages = interfaces(groups, hostvars)
-    problems, outside, commands = diagnose_cluster(
-        groups, hostvars, looks, state, stopped, plan["rows"], backups[-1] if backups else ""
-    )
-    problems += [*filter(None, [unsecured]), *open_ports]
-    if open_ports:
-        commands.append(Step("Load the rules of the firewall.", "firewall"))
-    advice = outside + ([secure_it] if unsecured else list(map(str, commands)))
-    # With problems, preflight may refuse for a reason that the plan does not know, such as a taken port.
+    findings = compare_machines(hostvars, groups, plan, secure_it or other_secrets)
+    found = diagnose_cluster(groups, hostvars, looks, state, stopped, findings, backups[-1] if backups else "")
+    problems = [*found.problems, *filter(None, [unsecured]), *open_ports]
+    commands = found.commands + ([Step("Load the rules of the firewall.", "firewall")] if open_ports else [])
+    if unsecured:  # secure takes the place of site
+        commands = [step for step in commands if step.playbook != "site"]
+    refusals = _shorten(remedies.quote_refusals(found.faults, findings, commands)) if problems else []
+    advice = [*found.outside, *refusals, *map(str, commands)]
+    objections = [] if problems else [f"aurora.cluster.site would refuse {line}" for line in findings.preflight.lines()]
+    notes = _shorten(objections + findings.notes)
+    facts += [("Note", note) for note in notes]
     if (
         not problems
+        and not objections
         and not other_secrets
         and not plan["hosts_files"]
         and not plan["firewalls"]
@@ -391,9 +369,11 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
     ):
         facts.append(("Plan", "aurora.cluster.site would make no changes"))
     said = verdict(cluster_name(groups, hostvars), problems, advice)
-    said += map(str, remedies.warn_of_damaged_files(looks, groups))
+    said += warnings
     if timer and timer.problem:
         said.append(f"The scheduled backup has a problem: {timer.problem}")
+    if traces := causes.describe_unknown(found.faults, hostvars):
+        said += ["", *traces]
     text = [line for title, head, rows in tables for line in [*aligned([head, *short.get(title, rows)]), ""]]
     return {
         **_by_name(groups, hostvars, rows, state),
@@ -401,6 +381,7 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str]) -> di
         "certificates": deployed,
         "backup_problem": timer.problem if timer else "",
         "advice": advice,
+        "warnings": warnings,
         "problems": problems,
         "tables": tables,
         "facts": facts,

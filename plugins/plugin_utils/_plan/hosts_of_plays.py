@@ -177,7 +177,11 @@ def hosts_to_verify(hostvars: Any, groups: Mapping[str, list[str]], components: 
     machines = (raw(hostvars, host) for host in groups.get("aurora_cluster", []))
     # The playbook plan takes no lock even if there is something to do, and verify may follow it in the same command.
     if any(given.get("__aurora_cluster_locks") is False and not given.get(PLAN, {}).get("to_do") for given in machines):
-        return "all:!all"
+        # No run installs an executor that the user provides.
+        agents = groups.get("mesos_slave", [])
+        return [
+            host for host in agents if raw(hostvars, host).get("_common_machine", {}).get("missing_executor")
+        ] or "all:!all"
     everywhere = any(COMPONENTS[name].on_all_machines and groups.get(name) for name in components)
     hosts = [host for name in (COMPONENTS if everywhere else components) for host in groups.get(name, [])]
     return list(dict.fromkeys(hosts)) or "all:!all"

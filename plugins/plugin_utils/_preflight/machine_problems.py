@@ -35,10 +35,7 @@ def machine_problems(hostvars, groups, hosts=None, seen=None):
         for host in hosts:
             former_answers.check(seen, hostvars[host], host, variables, groups, known.defaults, problems, warnings)
     for host in hosts if seen is None else ():
-        machine = hostvars[host]["_common_machine"]
-        check_machine(machine, host, variables, groups, known.defaults, problems, warnings)
-        for text in machine.get("objections", []):
-            problems.add(text, host)
+        check_machine(hostvars[host]["_common_machine"], host, variables, groups, known.defaults, problems, warnings)
     for line in warnings.lines():
         warn(line)
     return problems.lines()

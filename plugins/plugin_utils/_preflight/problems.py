@@ -4,6 +4,8 @@
 
 from __future__ import annotations
 
+ALL_UNITS, TASKS = "all units", "tasks"
+
 
 class Problems:
     """Problems in the order they were found, each with the hosts that share it."""
@@ -11,11 +13,18 @@ class Problems:
     def __init__(self, all_hosts=()):
         self._all_hosts = list(all_hosts)
         self._found = {}
+        self._stoppers = {}
 
-    def add(self, text, host=None):
+    def add(self, text, host=None, stops=""):
+        """stops: what cannot run on the host because of this problem: a unit, ALL_UNITS or TASKS."""
+        if stops:
+            self._stoppers.setdefault((host, stops), []).append(text)
         hosts = self._found.setdefault(text, {})
         if host is not None:
             hosts[host] = None
+
+    def list_stoppers(self, host, stopped):
+        return self._stoppers.get((host, stopped), [])
 
     def lines(self):
         return ["%s%s" % (self._prefix(list(hosts)), text) for text, hosts in self._found.items()]

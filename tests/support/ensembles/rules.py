@@ -136,6 +136,8 @@ def check_run(world, verb, named):
 
 def take_step(world, step):
     """Do what an operator does with a printed step."""
+    if step.systemctl.startswith("start"):
+        return change(world, step.hosts, start)
     if step.systemctl:
         stopped = change(world, step.hosts, stop)
         return change(stopped, step.hosts, start) if step.systemctl.startswith("restart") else stopped
@@ -145,8 +147,6 @@ def take_step(world, step):
         return next((end for choice in tries if (end := run(world, *choice).way[-1]) != world), world)
     if "restart_reinit" in step.variables:
         return run(world, "reinit", step.variables["restart_reinit"]).way[-1]
-    if "systemctl start" in step.text:
-        return change(world, world.named, start)
     return run(world, step.playbook, step.variables.get("restore_from", "")).way[-1] if step.playbook else world
 
 
@@ -167,7 +167,9 @@ def follow_advice(world, steps_left=12):
         if step.systemctl.startswith("restart"):  # the operator accepts the loss
             return "" if len(world.members) == 1 or memory_cannot_be_copied(world) else "3: advises a needless loss"
         if (after := take_step(world, step)) != world:
-            is_accepted = step.systemctl or (step.playbook in ("restore", "") and memory_cannot_be_copied(world))
+            is_accepted = step.systemctl.startswith("stop") or (
+                step.playbook in ("restore", "") and memory_cannot_be_copied(world)
+            )
             if has_copy(world) and not has_copy(after) and not is_accepted and not memory_cannot_be_seen(world):
                 return f"1: the advice {step.playbook} loses the last copy"
             return follow_advice(after, steps_left - 1)

@@ -8,7 +8,9 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from ansible_collections.aurora.cluster.plugins.module_utils._look.quorum import keeps_quorum
-from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import drill, remedies, status
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import drill, remedies
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.diagnosis import diagnose_cluster
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.findings import Findings
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import (
     machines,
     orders,
@@ -158,5 +160,6 @@ def advise(world):
     seen, hostvars, answers = observe(world)
     looks, groups = defaultdict(dict, {world.component: seen}), list_groups(world)
     state = {"members": {world.component: answers}, "problems": []}
-    steps = status.diagnose_cluster(groups, hostvars, looks, state, {}, run(world, "site", "").rows, "BACKUP")[2]
+    findings = Findings(run(world, "site", "").rows)
+    steps = diagnose_cluster(groups, hostvars, looks, state, {}, findings, "BACKUP").commands
     return steps + remedies.warn_of_damaged_files(looks, groups)

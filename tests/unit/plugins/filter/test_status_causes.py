@@ -4,16 +4,18 @@
 from __future__ import annotations
 
 import shlex
+import sys
 
 import pytest
 from ansible import context
 from ansible_collections.aurora.cluster.plugins.module_utils._look.last_error import select_error
 from ansible_collections.aurora.cluster.plugins.module_utils._look.unit import telling
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import answers, backup, failures, remedies
-from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.causes import Fault, Kind
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.faults import Fault, Kind
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.findings import compare_machines
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.status import cluster_status
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.steps import write_command
-from members import GROUP, UNITS, fresh, member
+from members import GROUP, MACHINE, UNITS, fresh, member
 
 DAEMONS = ("zookeeper", "mesos_master", "mesos_slave", "aurora_scheduler")
 GROUPS = dict.fromkeys(("aurora_cluster", *DAEMONS), GROUP)
@@ -202,3 +204,102 @@ def test_a_server_with_an_epoch_above_its_leaders_joins_again(cluster):
     error = select_error("java.io.IOException: Leaders epoch, 6 is less than accepted epoch, 9", 1)
     cluster["c"][answers.OUTAGE]["errors"]["zookeeper.service"] = error
     assert [command.split()[-1] for command in diagnose(cluster)[1]] == ["restart_reinit=c"]
+
+
+EXECUTOR, WORK_DIR = "/usr/share/aurora/bin/thermos_executor.pex", "/var/lib/mesos/agent"
+DISK = {"path": WORK_DIR, "found": "/var", "free_mb": 5000, "size_mb": 9000, "files_left": 9, "read_only": False}
+NGINX = {"port": 5050, "address": "0.0.0.0", "pid": 812, "command": "nginx", "unit": "nginx.service"}
+FAILING = {"unit_active": False, "unit_words": "ActiveState=activating"}
+
+
+def inspect(cluster, host, **changes):
+    """Add what preflight asks a machine."""
+    cluster[host]["_common_machine"].update(MACHINE, **changes)
+
+
+def test_an_agent_that_cannot_start_the_executor_is_unhealthy_although_it_serves(cluster):
+    inspect(cluster, "a", directories=[{**DISK, "noexec": True}])
+    assert diagnose(cluster) == ([], [])  # the agent still works in another directory
+    put(cluster, "a", "mesos_slave", "follower", directories=[WORK_DIR])
+    [problem], commands = diagnose(cluster)
+    assert (problem.startswith("a: mesos_slave_work_dir"), "noexec" in problem, commands) == (True, True, [""])
+    inspect(cluster, "c", missing_executor=EXECUTOR)
+    assert "Put the executor on c" in cluster_status(GROUPS, cluster, [])["advice"][0]
+    put(cluster, "c", "mesos_slave", "follower", missing_programs=[EXECUTOR])
+    assert diagnose(cluster) == ([problem, f"c: the executor {EXECUTOR} is missing, so no task can start"], ["", SITE])
+
+
+def test_other_findings_on_a_serving_machine_are_notes(cluster):
+    inspect(cluster, "a", listening=[NGINX], silent_proxies={"proxy:3128": "refused"}, clock_offset=90)
+    inspect(cluster, "b")
+    cluster["b"]["mesos_slave_resources"] = 7
+    inspect(cluster, "c", unchecked="bad proxy")
+    status = cluster_status(GROUPS, cluster, [])
+    notes = " ".join(text for name, text in status["facts"] if name == "Note")
+    assert (status["problems"], status["advice"], "Plan" in dict(status["facts"])) == ([], [], False)
+    assert all(word in notes for word in ("nginx", "proxy:3128", "90 s ahead", "bad proxy"))
+
+
+def test_the_checks_evaluate_no_variable_that_they_do_not_need(cluster):
+    class Variables(dict):
+        def __getitem__(self, name):
+            read.append(name)
+            return super().__getitem__(name)
+
+    read = []
+    inspect(cluster, "a")
+    cluster["a"] = Variables(cluster["a"], aurora_cluster_job_roles={}, mesos_master_port=5050)
+    assert compare_machines(cluster, GROUPS, {"rows": [], "hosts_files": []}, "").notes == []
+    assert ("mesos_master_port" in read, "aurora_cluster_job_roles" in read) == (True, False)
+
+
+def test_each_of_several_faults_keeps_its_cause_and_its_step(cluster):
+    inspect(cluster, "a", listening=[NGINX])
+    put(cluster, "a", "mesos_master", **FAILING)
+    put(cluster, "a", "mesos_slave", unit_differs={"/etc/agent": "content"}, **FAILING)
+    put(cluster, "b", "mesos_slave", unit_active=False)
+    put(cluster, "c", "zookeeper", clashes=["Run `chown`."], **FAILING)
+    status = cluster_status(GROUPS, cluster, [])
+    causes = dict(problem.split(": ", 1) for problem in status["problems"])
+    assert "in use by nginx" in causes["a"]
+    assert "differs from the inventory in /etc/agent" in causes["a"]
+    assert causes["c"] == "zookeeper keeps failing: Run `chown`."
+    steps = ("stop that process", "`chown`", "systemctl start mesos-agent on b.", SITE)
+    assert [words in step for words, step in zip(steps, status["advice"], strict=True)] == [True] * 4
+
+
+def test_an_unknown_cause_is_called_unknown(cluster):
+    put(cluster, "c", "mesos_slave", **FAILING)
+    cluster["c"][answers.OUTAGE]["errors"]["mesos-agent.service"] = {"last_lines": ["why", "exit"], "restarts": 7}
+    text = "\n".join(cluster_status(GROUPS, cluster, [])["text"])
+    assert "The cause for mesos-agent on c is unknown. Restarts by systemd: 7." in text
+    assert "\n  why\n  exit\n" in text
+
+
+def test_a_daemon_on_loopback_needs_site_and_is_no_fault_of_the_network(cluster):
+    put(cluster, "a", "zookeeper", unit_loopback="listens only on 127.0.1.1")
+    for host in "bc":
+        cluster[host][answers.OUTAGE]["connections"]["a"]["zookeeper"] = "a:2181: Connection refused"
+    assert diagnose(cluster) == (["a: zookeeper listens only on 127.0.1.1"], [SITE])
+
+
+@pytest.mark.parametrize("do_schedulers_exit", [False, True])
+def test_a_removed_framework_needs_a_restart_of_the_leading_master(cluster, do_schedulers_exit):
+    cluster["a"][answers.STATE]["framework"] = "removed"
+    for host in GROUP if do_schedulers_exit else []:
+        put(cluster, host, "aurora_scheduler", **FAILING)
+    assert diagnose(cluster) == (
+        ["b: the leading master has removed Aurora's framework and ended its tasks"],
+        ["ansible-playbook aurora.cluster.restart --limit b -e restart_components=mesos_master"],
+    )
+
+
+def test_warnings_follow_the_verdict_and_do_not_change_it(cluster, monkeypatch):
+    module = sys.modules[cluster_status.__module__]
+    monkeypatch.setattr(module, "describe_routes", lambda *_: {"shop": {"instances": []}})
+    monkeypatch.setattr(module, "tabulate_routes", lambda _: [])
+    cluster["a"][answers.STATE].update(framework="unknown", failed_launches=["Warning: launches"])
+    status = cluster_status(GROUPS, cluster, [])
+    verdict, route, launches = status["text"][:3]
+    assert (verdict, route.split()[-1], launches) == ("example is healthy", "shop", "Warning: launches")
+    assert dict(status["facts"])["Framework"].startswith("unknown")

@@ -4,23 +4,8 @@ from __future__ import annotations
 import pytest
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import machines as preflight
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
+from members import MACHINE
 
-MACHINE = {
-    "problem": None,
-    "system": {"id": "debian", "version": "12", "name": "Debian GNU/Linux 12 (bookworm)"},
-    "service_manager": "systemd",
-    "architecture": "x86_64",
-    "python": {"version": "3.11.2", "executable": "/usr/bin/python3"},
-    "user": {"name": "root", "id": 0},
-    "memory_mb": 2000,
-    "clock_offset": 0.4,
-    "addresses": ["127.0.0.0/8", "10.0.0.1", "::1", "fe80::1", "fd00::1"],
-    "cgroup_controllers": [],
-    "directories": [],
-    "silent_proxies": {},
-    "listening": [],
-    "outgoing_ports": [[32768, 60999]],
-}
 NGINX = {"port": 5050, "address": "0.0.0.0", "pid": 812, "command": "nginx", "unit": "nginx.service"}
 DEFAULTS = {
     "mesos_master_port": 5050,

@@ -1,0 +1,71 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Read in the leading master's /state whether Aurora can start tasks. A scheduler is not told when its framework is removed."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+ACTIVE, INACTIVE, REMOVED, UNKNOWN = "active", "inactive", "removed", "unknown"
+PROBLEMS = {
+    INACTIVE: "the leading master does not list Aurora's framework as active, so no task can start",
+    REMOVED: "the leading master has removed Aurora's framework and ended its tasks",
+}
+IN_A_ROW = 3  # failed launches
+RECENT = 900  # seconds; by default, Aurora tries again within five minutes
+# Aurora's executor reports the first of these before it runs anything of the job.
+LAUNCHED = {"TASK_STARTING", "TASK_RUNNING", "TASK_FINISHED"}
+
+
+def looks_like_aurora(framework: dict[str, Any]) -> bool:
+    has_thermos = any(task.get("executor_id", "").startswith("thermos-") for task in framework["tasks"])
+    return has_thermos or framework["name"].lower() == "aurora"
+
+
+def find_framework(state: dict[str, Any], schedulers: list[dict[str, Any]]) -> dict[str, Any] | None:
+    """Return the present framework of these schedulers. The master may also know their earlier ones, and another Aurora."""
+    names = {member.get("hostname", member["host"]).lower() for member in schedulers}
+    ports = tuple(f":{port}" for member in schedulers for port in member["ports"])
+    own, alike = [], []
+    for framework in state["frameworks"] + state.get("completed_frameworks", []):
+        is_here = framework.get("hostname", "").lower() in names
+        if looks_like_aurora(framework) or (is_here and framework.get("webui_url", "").endswith(ports)):
+            (own if is_here else alike).append(framework)
+
+    def rank_framework(framework: dict[str, Any]) -> tuple[bool, float]:
+        return framework["active"], max(framework.get("registered_time", 0), framework.get("reregistered_time", 0))
+
+    return max(own or alike, key=rank_framework, default=None)
+
+
+def judge_framework(state: dict[str, Any], framework: dict[str, Any] | None, count_active: Callable[[], float]) -> str:
+    """count_active: asks the master for the number of all active frameworks, because its ACLs may hide Aurora's."""
+    if framework is None:
+        return UNKNOWN if count_active() else INACTIVE
+    if all(framework is not present for present in state["frameworks"]):
+        return REMOVED
+    return ACTIVE if framework["active"] else INACTIVE
+
+
+def describe_failed_launches(state: dict[str, Any], framework: dict[str, Any], now: float) -> list[str]:
+    """Return a warning for each agent whose last launches all failed before the executor ran.
+
+    This is no proof against the agent, because a job's container or download can fail in the same way.
+    """
+    launches: dict[str, list[tuple[float, bool, str]]] = {}  # agent's id -> time, whether it failed, and job
+    for task in framework["tasks"] + framework.get("completed_tasks", []):
+        states = {status["state"] for status in task.get("statuses", [])}
+        if states & LAUNCHED or "TASK_FAILED" in states:
+            launch = (task["statuses"][0]["timestamp"], not states & LAUNCHED, task["name"])
+            launches.setdefault(task["slave_id"], []).append(launch)
+    warnings = []
+    for agent in state["slaves"]:
+        last = sorted(launches.get(agent["id"], []))[-IN_A_ROW:]
+        jobs = [job for _time, has_failed, job in last if has_failed]
+        if len(jobs) == IN_A_ROW and now - last[-1][0] < RECENT:
+            warnings.append(
+                f"Warning: the last {IN_A_ROW} launches on {agent['hostname']} failed before the executor ran ({', '.join(sorted(set(jobs)))}). "
+                "The agent or the job's container may be at fault: see journalctl -u mesos-agent on that machine."
+            )
+    return sorted(warnings)

@@ -1,0 +1,86 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Find the faults that no daemon reports about itself: preflight, the plan or the master contradicts the daemon, or knows its cause."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from typing import Any
+
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
+from ansible_collections.aurora.cluster.plugins.module_utils._look import framework
+from ansible_collections.aurora.cluster.plugins.module_utils._look.cluster_health import blame_for_framework
+from ansible_collections.aurora.cluster.plugins.module_utils._look.executor import describe_missing_executor
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import Looks
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.faults import Fault, Kind
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.findings import Findings
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.difference import programs
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import ALL_UNITS, TASKS
+
+
+def find_name_fault(host: str, looks: Looks, unresolved: list[str], findings: Findings) -> Fault | None:
+    """Return the fault of a machine that its hosts file keeps from the others. unresolved: the deployed machines that it cannot look up."""
+    said = []
+    for seen_by_host in looks.values():
+        for unit, daemon in seen_by_host.get(host, {}).get("daemons", {}).items():
+            if daemon.get("loopback"):
+                said.append(f"{unit.removesuffix('.service')} {daemon['loopback']}")
+    if (said or unresolved) and host in findings.hosts_files:
+        said.insert(0, f"the hosts file lacks the names of {join_names(unresolved) or 'the cluster'}")
+    return Fault(host, Kind.NAMES, "; ".join(said)) if said else None
+
+
+def list_missing(seen: Mapping[str, Any]) -> list[str]:
+    """Return the packages and programs that site would install for a deployed component."""
+    return list(dict.fromkeys([*programs(dict(seen))[0], *seen.get("missing_programs", [])]))
+
+
+def explain_failure(fault: Fault, seen: Mapping[str, Any], findings: Findings) -> Fault:
+    """Return the fault of a unit that does not serve with the sentences of preflight or the plan, if they have any."""
+    stoppers = [
+        text for stopped in (fault.unit, ALL_UNITS) for text in findings.preflight.list_stoppers(fault.host, stopped)
+    ]
+    if fault.kind != Kind.IDLE:
+        stoppers += seen.get("clashes", [])
+    if stoppers:
+        return replace(fault, kind=Kind.BLOCKED, text=f"{fault.text}: {'; '.join(stoppers)}")
+    if fault.kind == Kind.IDLE:
+        return fault
+    if missing := list_missing(seen):
+        return replace(fault, kind=Kind.INCOMPLETE, text=f"{fault.text}, and the machine lacks {', '.join(missing)}")
+    if fault.kind == Kind.FAILS and (files := seen["daemons"][fault.unit]["differs"]):
+        text = f"{fault.text}, and differs from the inventory in {', '.join(sorted(files))}"
+        return replace(fault, kind=Kind.DIFFERS, text=text)
+    return fault
+
+
+def find_launch_faults(hostvars: Any, looks: Looks, findings: Findings) -> Iterator[Fault]:
+    """Yield what keeps a deployed agent from starting any task. A path of the inventory counts only once it is deployed."""
+    schedulers = [daemon for seen in looks["aurora_scheduler"].values() for daemon in seen["daemons"].values()]
+    is_path_deployed = any(not daemon["differs"] for daemon in schedulers)
+    for host, seen in looks["mesos_slave"].items():
+        if seen.get("settings") is None:
+            continue
+        machine = raw(hostvars, host).get("_common_machine", {})
+        noexec = {os.path.normpath(place["path"]) for place in machine.get("directories", []) if place["noexec"]}
+        if noexec.intersection(map(os.path.normpath, seen["directories"])):
+            for text in findings.preflight.list_stoppers(host, TASKS):
+                yield Fault(host, Kind.NOEXEC, text, "mesos_slave")
+        if (path := machine.get("missing_executor")) and (list_missing(seen) or is_path_deployed):
+            kind = Kind.NO_EXECUTOR if list_missing(seen) else Kind.NO_OWN_EXECUTOR
+            yield Fault(host, kind, describe_missing_executor(path), "mesos_slave")
+
+
+def find_framework_faults(state: Mapping[str, Any]) -> Iterator[Fault]:
+    for component, host in blame_for_framework(dict(state)):
+        text = framework.PROBLEMS[state["framework"]]
+        if component == "mesos_master":
+            yield Fault(host, Kind.REMOVED, text, component)
+        else:
+            yield Fault(
+                host, Kind.IDLE, f"aurora-scheduler leads, but {text}", component, COMPONENTS[component].units[0]
+            )

@@ -1,0 +1,48 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""A fault that makes the cluster unhealthy."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from enum import IntEnum, auto
+
+
+class Kind(IntEnum):
+    """A machine's first kind is its cause."""
+
+    UNREACHABLE = auto()
+    DISK = auto()
+    NAMES = auto()
+    CUT_OFF = auto()
+    DOUBTED = auto()
+    LOST = auto()
+    EXPIRED = auto()
+    MISSING = auto()
+    STOPPED = auto()
+    HANGS = auto()
+    REMOVED = auto()  # Aurora's framework
+    BLOCKED = auto()  # a daemon, by something for which site refuses to run
+    INCOMPLETE = auto()  # a daemon lacks a program
+    NOEXEC = auto()
+    NO_EXECUTOR = auto()
+    NO_OWN_EXECUTOR = auto()  # one that the user provides
+    DIFFERS = auto()  # a failing daemon's files, from the inventory
+    FAILS = auto()
+    IDLE = auto()
+    UNFINISHED = auto()
+
+
+# A daemon also shows these when another machine is at fault.
+SYMPTOMS = (Kind.DIFFERS, Kind.FAILS, Kind.IDLE)
+# These explain no other fault of their machine, and no other fault explains them.
+SEPARATE = (Kind.REMOVED, Kind.BLOCKED, Kind.INCOMPLETE, Kind.NOEXEC, Kind.NO_EXECUTOR, Kind.NO_OWN_EXECUTOR)
+
+
+@dataclass(frozen=True)
+class Fault:
+    host: str
+    kind: Kind
+    text: str
+    component: str = ""  # "" for the whole machine
+    unit: str = ""

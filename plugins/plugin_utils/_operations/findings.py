@@ -1,0 +1,65 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Compare each machine with the inventory as site does, by preflight's checks and the plan, but without stopping at a finding."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import setting
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain_groups, plain_variables
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import load_roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import Groups
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.machines import check_machine
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
+
+
+@dataclass
+class Findings:
+    rows: list[dict[str, Any]] = field(default_factory=list)  # the plan of site
+    hosts_files: list[str] = field(default_factory=list)  # the machines whose file site would write
+    preflight: Problems = field(default_factory=Problems)  # for which site refuses to run
+    notes: list[str] = field(default_factory=list)
+    refusal: str = ""  # of the whole plan, whose rows then mean nothing
+
+
+class LazyVariables(Mapping):
+    """A machine's variables, of which only those are evaluated that a check reads. A lookup in another one may create a password."""
+
+    def __init__(self, hostvars: Any, host: str) -> None:
+        self.hostvars, self.host, self.variables = hostvars, host, hostvars[host]
+
+    def __getitem__(self, name: str) -> Any:
+        value = plain_variables(self.variables, [name])[name]
+        if isinstance(value, Unresolved) and load_roles().role_of(name):  # it may use the role's defaults
+            return setting(self.hostvars, {}, name, self.host)
+        return value
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self.variables)
+
+    def __len__(self) -> int:
+        return len(self.variables)
+
+
+def compare_machines(hostvars: Any, groups: Groups, plan: dict[str, Any], refusal: str) -> Findings:
+    groups, known = plain_groups(groups), load_roles()
+    hosts = groups.get("aurora_cluster", [])
+    unread = dict.fromkeys(hosts)
+    problems, warnings = Problems(hosts), Problems(hosts)
+    for host in hosts:
+        machine = raw(hostvars, host).get("_common_machine", {})
+        unchecked = machine.get("unchecked")
+        try:
+            if "system" in machine:
+                variables = {**unread, host: LazyVariables(hostvars, host)}
+                check_machine(machine, host, variables, groups, known.defaults, problems, warnings)
+        except Exception as error:  # these checks expect an inventory that has passed its own checks
+            unchecked = str(error)
+        if unchecked:
+            warnings.add(f"some checks could not run ({unchecked}): run aurora.cluster.preflight", host)
+    return Findings([] if refusal else plan["rows"], plan["hosts_files"], problems, warnings.lines(), refusal)
