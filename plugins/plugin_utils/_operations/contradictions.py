@@ -17,6 +17,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.faults import Fault, Kind
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.findings import Findings
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.difference import programs
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hand_edits import describe_hand_edits
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import ALL_UNITS, TASKS
@@ -52,6 +53,8 @@ def explain_failure(fault: Fault, seen: Mapping[str, Any], findings: Findings) -
         return fault
     if missing := list_missing(seen):
         return replace(fault, kind=Kind.INCOMPLETE, text=f"{fault.text}, and the machine lacks {', '.join(missing)}")
+    if edits := describe_hand_edits(dict(seen)):
+        return replace(fault, kind=Kind.EDITED, text=f"{fault.text}: {edits[0]}")
     if fault.kind == Kind.FAILS and (files := seen["daemons"][fault.unit]["differs"]):
         text = f"{fault.text}, and differs from the inventory in {', '.join(sorted(files))}"
         return replace(fault, kind=Kind.DIFFERS, text=text)

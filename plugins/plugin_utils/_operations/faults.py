@@ -24,6 +24,7 @@ class Kind(IntEnum):
     REMOVED = auto()  # Aurora's framework
     BLOCKED = auto()  # a daemon, by something for which site refuses to run
     INCOMPLETE = auto()  # a daemon lacks a program
+    EDITED = auto()  # an agent's settings, by hand
     NOEXEC = auto()
     NO_EXECUTOR = auto()
     NO_OWN_EXECUTOR = auto()  # one that the user provides
@@ -36,7 +37,15 @@ class Kind(IntEnum):
 # A daemon also shows these when another machine is at fault.
 SYMPTOMS = (Kind.DIFFERS, Kind.FAILS, Kind.IDLE)
 # These explain no other fault of their machine, and no other fault explains them.
-SEPARATE = (Kind.REMOVED, Kind.BLOCKED, Kind.INCOMPLETE, Kind.NOEXEC, Kind.NO_EXECUTOR, Kind.NO_OWN_EXECUTOR)
+SEPARATE = (
+    Kind.REMOVED,
+    Kind.BLOCKED,
+    Kind.INCOMPLETE,
+    Kind.EDITED,
+    Kind.NOEXEC,
+    Kind.NO_EXECUTOR,
+    Kind.NO_OWN_EXECUTOR,
+)
 
 
 @dataclass(frozen=True)

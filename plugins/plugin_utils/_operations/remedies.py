@@ -28,6 +28,7 @@ SITE = {
     Kind.HANGS: "Restart the daemons that hang.",
     Kind.BLOCKED: "After the steps above, start the daemons.",
     Kind.INCOMPLETE: "Install the missing programs.",
+    Kind.EDITED: "Undo the edit.",
     Kind.NO_EXECUTOR: "Install the executor.",
     Kind.DIFFERS: "Write the files of the failing daemons as the inventory has them.",
     Kind.FAILS: "Find the cause in the daemon's log, correct it, and then start the daemon.",

@@ -7,7 +7,6 @@ from __future__ import annotations
 import fnmatch
 import os
 import tarfile
-from collections import ChainMap
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
@@ -65,6 +64,6 @@ def scheduler_kind(
 
 def has_upstream_scheduler(variables: Mapping[str, Any], defaults: Mapping[str, Any]) -> bool:
     asked = ("install_method", "package_version", "package_source", "java_home", "archive_url")
-    values = ChainMap(variables, {"aurora_scheduler_package_source": variables.get("aurora_cluster_packages")})
+    usual = {**defaults, "aurora_scheduler_package_source": variables.get("aurora_cluster_packages")}
     names = (f"aurora_scheduler_{name}" for name in asked)
-    return scheduler_kind(*(values.get(name, defaults.get(name)) for name in names)) == JAVA
+    return scheduler_kind(*(variables.get(name, usual.get(name)) for name in names)) == JAVA

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the module cluster_state says about the data of ZooKeeper's servers."""
+"""What the module cluster_state says about the data of ZooKeeper's servers, and about Aurora's framework."""
 
 from __future__ import annotations
 
@@ -30,3 +30,16 @@ def test_servers_that_cannot_be_compared_get_a_warning(follower, problems, warne
     with patch_module_args({"members": members, "timeout": 0}), pytest.raises(SystemExit):
         cluster_state.main()
     assert (json.loads(capsys.readouterr().out)["problems"], warnings) == (problems, warned)
+
+
+@pytest.mark.parametrize(("verdicts", "problems"), [(["inactive", "inactive", "active"], 0), (["removed"], 1)])
+def test_a_failover_is_waited_out_even_without_a_timeout(verdicts, problems, monkeypatch, capsys):
+    leader = {"a": {"mode": "leader", "healthy": True}}
+    seen = {"members": {"mesos_master": leader, "aurora_scheduler": leader}, "agents": [], "tasks": []}
+    left = iter(verdicts)
+    monkeypatch.setattr(cluster_state, "see", lambda *_: {**seen, "framework": next(left)})
+    monkeypatch.setattr(cluster_state, "PAUSE", 0.01)
+    with patch_module_args({"members": {}}), pytest.raises(SystemExit):
+        cluster_state.main()
+    said = json.loads(capsys.readouterr().out)
+    assert (said["framework"], len(said["problems"])) == (verdicts[-1], problems)
