@@ -27,6 +27,7 @@ UNCHANGING = {
     "`plan`": "aurora.cluster.plan",
     "`status`": "aurora.cluster.status",
 }
+PINGS = {SITE: 6, "`plan`": 6, "`status`": 8}  # the goals for each agent, in empty tasks
 NO_FIREWALL = json.dumps({"firewall_enabled": False, "firewall_team_cidrs": [], "firewall_admin_cidrs": []})
 FINAL_CHECK = "component_units"  # the module with which every run that changes something ends, on every machine
 SECTION = """The cluster has `tls`, the firewall, monitoring, a team and a TCP route. The times are processor time of the controller.
@@ -91,10 +92,13 @@ def measure_programs() -> list[Figure]:
 def compare_sizes(costs: dict[int, Costs], few: int, many: int) -> tuple[str, list[Figure]]:
     """Return the table of the operations, and their figures. A run's fixed cost would make each ratio look better."""
     rows, figures = [], []
+    ping = (costs[many][EMPTY].seconds - costs[1][EMPTY].seconds) / (many - 1)
     for title, fixed in costs[1].items():
         small, large = ((costs[size][title].seconds - fixed.seconds) / (size - 1) for size in (few, many))
         totals = [f"{costs[size][title].seconds:.0f} s" for size in (1, few, many)]
         rows.append((title, *totals, f"{large:.2f} s", f"{large / small:.2f}", f"{costs[many][title].memory:.0f} MB"))
+        if title in PINGS:
+            figures.append(Figure(f"{title}: time for each agent ÷ one `ping`", large / ping, PINGS[title]))
         if title != EMPTY:
             figures.append(Figure(f"{title}: time for each agent, among {many:,} ÷ among {few}", large / small, 1.3))
     memory = max(cost.memory for cost in costs[many].values())
