@@ -284,6 +284,7 @@ def apt(arguments: dict) -> dict:
                 f"Status: install ok installed\nArchitecture: all\nMaintainer: nobody\nVersion: {chosen}\nDescription: pretended\n"
             )
             for path, text in PROGRAMS.get(name, {}).items():
+                Path(path).parent.mkdir(parents=True, exist_ok=True)
                 Path(path).write_text(text)
                 Path(path).chmod(0o755)
     STATUS.write_text("".join(f"Package: {name}\n{text}\n" for name, text in stanzas.items()))
