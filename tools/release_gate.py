@@ -14,8 +14,9 @@ from records import Record, digest_product, find_results, list_files, list_passe
 from taking_over.releases import ROOT, ask_git, find_releases
 
 REQUIRED = ("test-all", "long-ha", "long-roles", "takeover-1.0.0")
-# Any rounds count, if they are as many as these, and one has the upstream scheduler.
+# Any numbered rounds count, if they are as many as these, and one has the upstream scheduler.
 ROUNDS = ("outages-4-upstream", "outages-0", "outages-1", "outages-2", "outages-3", "outages-5")
+NUMBERED_ROUND = re.compile(r"outages-(\d+)(-upstream)?")
 ARCHIVE = "AURORA=/path/to/archive.tar"
 # For each directory of packages: the pattern of the revisions in its build.py.
 REVISIONS = {"embedded/aurora": r'^VERSION = "(.+)"', "embedded/mesos": r'^ +"([\d.]+)": \("(\w+)"'}
@@ -65,13 +66,13 @@ def write_command(test: str) -> str:
 
 
 def write_rounds_command(rounds: list[str]) -> str:
-    seeds = " ".join(sorted(test.split("-")[1] for test in rounds))
-    command = f"make long-outages ROUNDS='{seeds}'"
+    words = " ".join(sorted(NUMBERED_ROUND.sub(r"\1", test).removeprefix("outages-") for test in rounds))
+    command = f"make long-outages ROUNDS='{words}'"
     return f"{command} {ARCHIVE}" if any(test.endswith("-upstream") for test in rounds) else command
 
 
 def list_missing_rounds(passed: set[str]) -> list[str]:
-    rounds = {test for test in passed if test.startswith("outages-")}
+    rounds = {test for test in passed if NUMBERED_ROUND.fullmatch(test)}
     upstream, *others = ROUNDS
     missing = [] if any(test.endswith("-upstream") for test in rounds) else [upstream]
     for test in others:

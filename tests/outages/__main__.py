@@ -17,7 +17,7 @@ from scenario import ROOT, Scenario
 
 from outages import machines, settings, truth, workload
 from outages.cluster import UNITS, Cluster, require, wait_until_right
-from outages.draw import MACHINES, ROUNDS, Story, name_record, read_story, take_story
+from outages.draw import MACHINES, ROUNDS, Story, name_record, take_story
 from outages.rounds import Round, find_problem
 
 LOGS = ROOT / ".cache/outages"
@@ -64,7 +64,7 @@ def save_journals(cluster: Cluster, since: float) -> None:
 def play_round(cluster: Cluster, story: Story) -> bool:
     cluster.log = LOGS / f"{story.name}.log"
     cluster.log.write_text(f"{story}\n")
-    print(f"== {story.seed or 'named'}: {story}{' (upstream)' if story.upstream else ''}", flush=True)
+    print(f"== {story.seed or story.title or 'own'}: {story}{' (upstream)' if story.upstream else ''}", flush=True)
     began = time.time()
     try:
         prepare(cluster, story)
@@ -111,17 +111,16 @@ def continue_all(cluster: Cluster, stories: list[Story], keep: bool) -> int:
 
 def read_arguments() -> tuple[argparse.Namespace, list[Story]]:
     parser = argparse.ArgumentParser(prog="outages", description=__doc__)
-    parser.add_argument("rounds", nargs="*", help="a seed, or faults and an operation: frozen:zookeeper:leader,backup")
-    parser.add_argument("--upstream", action="store_true", help="run the named rounds with the upstream scheduler")
+    parser.add_argument(
+        "rounds", nargs="*", help="a seed, a name, or faults and an operation: frozen:zookeeper:leader,backup"
+    )
+    parser.add_argument("--upstream", action="store_true", help="run your own rounds with the upstream scheduler")
     parser.add_argument("--keep", action="store_true", help="stop at the first failure, and keep the machines")
     parser.add_argument("--list", action="store_true", help="only print the rounds")
     parser.add_argument("--destroy", action="store_true", help="only remove the machines and their disks")
     arguments = parser.parse_args()
     try:
-        words = arguments.rounds or [*map(str, ROUNDS)]
-        stories = [
-            take_story(int(word)) if word.isdecimal() else read_story(word, arguments.upstream) for word in words
-        ]
+        stories = [take_story(word, arguments.upstream) for word in arguments.rounds or ROUNDS]
     except ValueError as error:
         parser.error(str(error))
     needs_archive = any(story.upstream for story in stories) and not (arguments.list or arguments.destroy)
@@ -134,7 +133,7 @@ def read_arguments() -> tuple[argparse.Namespace, list[Story]]:
 def main() -> int:
     arguments, stories = read_arguments()
     if arguments.list:
-        print("\n".join(f"{story.seed or 'named'}: {story}" for story in stories))
+        print("\n".join(f"{story.seed or story.title or 'own'}: {story}" for story in stories))
         return 0
     LOGS.mkdir(parents=True, exist_ok=True)
     name = "outages" + os.environ.get("CLUSTER", "")  # as in inventory.yml

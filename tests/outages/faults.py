@@ -37,7 +37,8 @@ class Fault:
     chance: random.Random
 
     causes: ClassVar[tuple[str, ...]]  # `status` must say one of these
-    alerts: ClassVar[str] = "."  # a pattern for the names of the alerts that fit
+    alerts: ClassVar[str] = "."  # a pattern for the names of the alerts that fit; "" if none can name the machine
+    cluster_alert: ClassVar[str] = ""  # an alert about the whole cluster, which must fire and end
     daemons: ClassVar[tuple[str, ...]] = ()  # to draw from; without any, the whole machine is hit
     lasts: ClassVar[bool] = True  # whether the cluster cannot be healthy until somebody acts
     isolates: ClassVar[bool] = False  # whether the machine takes no part in the cluster
@@ -61,6 +62,9 @@ class Fault:
 
     def end(self) -> None:
         """Take the outside cause away. What is left is the collection's work."""
+
+    def clean_up(self) -> None:
+        """Remove the test's own additions from the healed cluster."""
 
     def run(self, script: str) -> None:
         self.cluster.run_on(self.machine, script)

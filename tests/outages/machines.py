@@ -75,6 +75,15 @@ def cut_power(cluster: Cluster, machine: str) -> None:
         subprocess.run(["ssh", f"-oControlPath={socket}", "-O", "stop", machine], check=False, capture_output=True)
 
 
+def reboot(cluster: Cluster, machine: str) -> None:
+    mark = "/run/outage-before-reboot"
+    cluster.run_on(machine, f"touch {mark}; systemd-run sh -c 'sleep 1; systemctl reboot'")
+    require(
+        lambda: "it is not back" if cluster.try_on(machine, f"test ! -e {mark}").status else "",
+        f"after the reboot of {machine}",
+    )
+
+
 def power_on(cluster: Cluster) -> None:
     """Start all machines that are off, and create missing machines."""
     cluster.play("provision")

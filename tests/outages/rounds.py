@@ -13,9 +13,10 @@ from collections.abc import Iterator
 
 from outages import operations, settings, truth, workload
 from outages.cluster import ENSEMBLES, PATIENCE, Cluster, Failed, Outcome, require, wait_until_right
-from outages.draw import RANKS, Step, Story
-from outages.faults import KINDS, Emptied, Expired, Fault, FullDisk, Killed, KilledRun, PowerCut
-from outages.verdicts import Verdict, find_wrong_blame, names_cause, read_verdict
+from outages.draw import ALL_KINDS, RANKS, Step, Story
+from outages.faults import Emptied, Expired, Fault, FullDisk, Killed, KilledRun, PowerCut
+from outages.mistakes import BadAgent
+from outages.verdicts import ManualStep, Verdict, find_wrong_blame, names_cause, read_verdict
 from outages.watch import MAJORITY, Watch, watch
 
 SETTLING = 30  # seconds in which sessions expire, and daemons notice a fault
@@ -83,7 +84,7 @@ class Round:
     def begin_faults(self) -> None:
         chance = random.Random(self.story.seed)
         for step in self.story.faults:
-            self.faults.append(KINDS[step.kind](self.cluster, step.daemon, self.find_machine(step), chance))
+            self.faults.append(ALL_KINDS[step.kind](self.cluster, step.daemon, self.find_machine(step), chance))
         for step, fault in zip(self.story.faults, self.faults):
             self.cluster.note(f"fault {step} on {', '.join(fault.list_machines())}")
             self.active.append(fault)
@@ -106,6 +107,9 @@ class Round:
         isolated = {fault.machine for fault in self.active if fault.isolates}
         return [machine for machine in self.cluster.machines if machine not in isolated]
 
+    def list_bad_agents(self) -> list[str]:
+        return [fault.machine for fault in self.faults if isinstance(fault, BadAgent)]
+
     def has_expired(self) -> bool:
         return any(isinstance(fault, Expired) for fault in self.faults)
 
@@ -126,7 +130,8 @@ class Round:
     def check_quorums(self, when: str) -> None:
         quorums = self.list_quorums()
         problem = wait_until_right(lambda: next(filter(None, map(self.find_quorum_problem, quorums)), ""))
-        agents = [machine for machine in self.list_sound("mesos_slave") if machine != self.drained]
+        closed = {self.drained, *self.list_bad_agents()}
+        agents = [machine for machine in self.list_sound("mesos_slave") if machine not in closed]
         if not problem and agents and len(quorums) == len(ENSEMBLES):
             problem = workload.try_new_task(self.cluster, agents[0])
         self.report(problem, when)
@@ -152,12 +157,19 @@ class Round:
     def find_daemon_problem(self, seconds: float) -> str:
         return wait_until_right(lambda: truth.find_daemon_problem(self.cluster), seconds)
 
+    def list_cluster_alerts(self) -> set[str]:
+        return {fault.cluster_alert for fault in self.faults} - {""}
+
+    def find_stale_alerts(self) -> str:
+        firing = {alert["labels"]["alertname"] for alert in truth.list_alerts(self.cluster, self.cluster.monitors)}
+        return ", ".join(f"{name} still fires" for name in firing & self.list_cluster_alerts())
+
     def check_alerts(self) -> None:
         gone = {fault.machine for fault in self.faults if isinstance(fault, (PowerCut, Emptied))}
         monitors = [machine for machine in self.cluster.monitors if machine not in gone]
-        lasting = [fault for fault in self.faults if fault.lasts]
-        if self.story.begins_empty or not monitors or not lasting:
-            self.cluster.note("no alert is due: no fault lasts, or no Prometheus runs")
+        lasting = [fault for fault in self.faults if fault.lasts and fault.alerts]
+        if self.story.begins_empty or not monitors or not (lasting or self.list_cluster_alerts()):
+            self.cluster.note("no alert is due: no lasting fault has one, or no Prometheus runs")
             return
 
         def find_silence() -> str:
@@ -165,6 +177,8 @@ class Round:
                 one for one in truth.list_alerts(self.cluster, monitors) if one["activeAt"] not in self.old_alerts
             ]
             names = sorted({alert["labels"]["alertname"] for alert in firing})
+            if silent := self.list_cluster_alerts().difference(names):
+                return f"{sorted(silent)} do not fire; these fire: {names}"
             for machine in {machine for fault in lasting for machine in fault.list_machines()}:
                 fitting = "|".join(fault.alerts for fault in lasting if machine in fault.list_machines())
                 about = [alert["labels"]["alertname"] for alert in firing if machine in json.dumps(alert)]
@@ -214,7 +228,7 @@ class Round:
         self.check_quorums(f"after {step}")
 
     def heal(self) -> None:
-        """Run what `status` prints, at most one command for each fault, until it says healthy."""
+        """Run what `status` prints, at most one command or manual step for each fault, until it says healthy."""
         commands_left, deadline = len(self.faults), time.monotonic() + PATIENCE
         if any(fault.is_outside for fault in self.faults):
             broken = [fault.machine for fault in self.faults if fault.lasts and not fault.is_outside]
@@ -224,8 +238,11 @@ class Round:
             self.verdict = None
         while not (verdict := self.verdict or self.ask_status()).healthy:
             self.verdict = None
-            if verdict.commands and commands_left:
-                self.run_advice(verdict.commands[0], is_last=commands_left == 1)
+            if (verdict.manual_steps or verdict.commands) and commands_left:
+                if verdict.manual_steps:
+                    self.take_manual_step(verdict.manual_steps[0])
+                else:
+                    self.run_advice(verdict.commands[0], is_last=commands_left == 1)
                 commands_left, deadline = commands_left - 1, time.monotonic() + 4 * SETTLING
             elif time.monotonic() > deadline:
                 given = len(self.faults) - commands_left
@@ -236,6 +253,15 @@ class Round:
             raise Failed(f"status says healthy, but {problem}")
         if self.ran_site and not verdict.is_settled and any(isinstance(f, (KilledRun, Emptied)) for f in self.faults):
             self.report("site has succeeded, but a second run would change something")
+
+    def take_manual_step(self, step: ManualStep) -> None:
+        when = f"after `{step.script}` on {step.machine}"
+        self.cluster.note(f"{step.machine}# {step.script}")
+        with self.count_losses(when) as seen:
+            self.cluster.run_on(step.machine, step.script)
+            wait_until_right(lambda: find_problem(self.cluster), 4 * SETTLING)  # unlike a playbook, it does not wait
+        self.ran_site = False
+        self.check_stops(seen, Outcome(0, ""), when, recovers=False)
 
     def run_advice(self, command: str, is_last: bool) -> None:
         if "aurora.cluster.restore" in command:  # its first run shows the plan, and asks
@@ -260,7 +286,9 @@ class Round:
         # One member always keeps all jobs, so not even a confirmed recovery may lose one.
         if lost := workload.find_lost_jobs(cluster):
             raise Failed(f"jobs were lost: {lost}")
-        for machine in {self.faults[-1].machine, self.drained} - {""}:
+        for fault in self.faults:
+            fault.clean_up()
+        for machine in {self.faults[-1].machine, self.drained, *self.list_bad_agents()} - {""}:
             self.report(workload.try_new_task(cluster, machine), "status says healthy")
         for step in (*self.story.faults, self.story.operation):
             if step.kind in ("site", "killed-run") and settings.find_old_setting(
@@ -270,6 +298,7 @@ class Round:
         if any(isinstance(fault, FullDisk) for fault in self.faults):
             self.finish_full_disk()
         require(lambda: find_problem(cluster) or workload.find_missed_cron(cluster, healed), "in the end")
+        require(self.find_stale_alerts, "in the end")
 
     def run_last_site(self) -> None:
         with self.count_losses("during the last site") as seen:

@@ -22,7 +22,7 @@ TLS = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
 TLS.check_hostname, TLS.verify_mode = False, ssl.CERT_NONE
 
 
-def fetch(cluster: Cluster, machine: str, port: int, path: str) -> tuple[int, bytes]:
+def fetch(cluster: Cluster, machine: str, port: int, path: str, form: str | None = None) -> tuple[int, bytes]:
     address, headers = cluster.scenario.addresses[machine], {}
     if port in (80, 8081):
         connection = http.client.HTTPConnection(address, port, timeout=TIMEOUT)
@@ -32,7 +32,7 @@ def fetch(cluster: Cluster, machine: str, port: int, path: str) -> tuple[int, by
             "Authorization": "Basic " + base64.b64encode(f"operator:{cluster.read_password()}".encode()).decode()
         }
     with contextlib.closing(connection):
-        connection.request("GET", path, headers=headers)
+        connection.request("POST" if form else "GET", path, form, headers)
         answer = connection.getresponse()
         return answer.status, answer.read()
 

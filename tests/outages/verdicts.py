@@ -19,6 +19,19 @@ SYNONYMS = {
     "is not installed": "not deployed",
     "unreachable": "does not answer .*start the machine|failed to connect to the host",
 }
+# The steps that `status` leaves to the operator, and what the operator types. All values come from the printed words.
+MANUAL_STEPS = {
+    r"[Rr]un (?P<command>systemctl restart [\w-]+) on (?P<machine>\w+)": "{command}",
+    r"^- (?P<machine>\w+): .*run `(?P<command>chown [^`]+)`": "{command}",
+    r"^- (?P<machine>\w+): .*\(pid (?P<pid>\d+),.*stop that process": "kill {pid}",
+    r"^- (?P<machine>\w+): .*containing (?P<path>\S+) .*remount it with exec": "mount -o remount,bind,exec {path}",
+}
+
+
+@dataclass(frozen=True)
+class ManualStep:
+    machine: str
+    script: str
 
 
 @dataclass(frozen=True)
@@ -26,8 +39,17 @@ class Verdict:
     healthy: bool
     problems: list[str]
     commands: list[str]
+    manual_steps: list[ManualStep]
     is_settled: bool  # whether site has nothing left to do
     warns_of_files: bool = False  # whether a member serves, but has a damaged file
+
+
+def read_manual_steps(said: str) -> list[ManualStep]:
+    steps = []
+    for pattern, script in MANUAL_STEPS.items():
+        for found in re.finditer(pattern, said, re.MULTILINE):
+            steps.append(ManualStep(found["machine"], script.format_map(found.groupdict())))
+    return steps
 
 
 def read_verdict(outcome: Outcome) -> Verdict:
@@ -38,7 +60,7 @@ def read_verdict(outcome: Outcome) -> Verdict:
         raise Failed(f"status says {head[1]} and ends with {outcome.status}")
     problems, commands = re.findall(r"^- (.*)", head[2], re.MULTILINE), re.findall(r"Run: (.*)", head[3] or "")
     is_settled = "site would make no changes" in outcome.said
-    return Verdict(healthy, problems, commands, is_settled, " serves, but " in outcome.said)
+    return Verdict(healthy, problems, commands, read_manual_steps(head[0]), is_settled, " serves, but " in outcome.said)
 
 
 def find_wrong_blame(verdict: Verdict, faults: list[Fault], machines: list[str]) -> str:

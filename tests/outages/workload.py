@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import Path
 
-from outages.cluster import Cluster, Outcome, require, wait_until_right
+from outages.cluster import Cluster, Failed, Outcome, require, wait_until_right
 
 JOBS = Path(__file__).with_name("jobs.aurora").read_text()
 PREFIX = "example/www-data/prod/"
@@ -63,6 +63,17 @@ def find_wrong_counts(cluster: Cluster) -> str:
 def find_missed_cron(cluster: Cluster, since: float) -> str:
     runs = [int(cluster.run_on(name, f"cat /var/tmp/{CRON} || true") or 0) for name in cluster.machines]
     return "" if max(runs) >= since else "the cron job does not run"
+
+
+def start_failing_service(cluster: Cluster, machine: str) -> str:
+    """Create a sound service on a machine that can start no task. Return its name after the first failure."""
+    job = f"outage_pinned_{time.time_ns()}"
+    outcome = submit(cluster, machine, "job create", job, machine)
+    if outcome.status:
+        raise Failed(f"no task can be created: {outcome.said[-300:]}")
+    script = f"aurora job status {PREFIX}{job} | grep -E 'FAILED|LOST'"
+    require(lambda: "no launch fails" if cluster.try_on(machine, script).status else "", f"on {machine}")
+    return job
 
 
 def try_new_task(cluster: Cluster, machine: str) -> str:

@@ -81,7 +81,11 @@ def test_only_a_changed_product_voids_the_records():
 
 @pytest.mark.parametrize(
     ("without", "instead", "asked"),
-    [("outages-8-upstream", "outages-6", "ROUNDS='4' AURORA="), ("outages-2", "outages-1", "ROUNDS='2'")],
+    [
+        ("outages-8-upstream", "outages-6", "ROUNDS='4' AURORA="),
+        ("outages-2", "outages-1", "ROUNDS='2'"),
+        ("outages-2", "outages-port", "ROUNDS='2'"),
+    ],
 )
 def test_six_different_rounds_with_one_upstream_are_needed(without, instead, asked):
     write_records(*{*REQUIRED} - {without}, instead)

@@ -1,0 +1,109 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Faults that a person or another program makes on a sound machine. No seed draws them."""
+
+from __future__ import annotations
+
+import json
+
+from outages import machines, truth, workload
+from outages.cluster import Failed, require
+from outages.faults import STATE, Fault
+from outages.machines import DISK
+
+EXECUTOR = "/usr/share/aurora/bin/thermos_executor.pex"
+WORK_DIRECTORY = f"{DISK}/agent"
+
+
+class TornDown(Fault):
+    """The leading master ends all tasks, and refuses the framework from then on."""
+
+    causes, daemons = ("has removed Aurora's framework",), ("mesos_master",)
+    alerts, cluster_alert = "", "AuroraFrameworkInactive"
+
+    def list_harmed(self, daemon: str) -> list[str]:
+        return self.cluster.machines if daemon == "aurora_scheduler" else []
+
+    def begin(self) -> None:
+        cluster = self.cluster
+        self.machine = truth.find_leader(cluster, "mesos_master")
+        [framework] = json.loads(truth.fetch(cluster, self.machine, 5050, "/frameworks")[1])["frameworks"]
+        status, answer = truth.fetch(cluster, self.machine, 5050, "/teardown", f"frameworkId={framework['id']}")
+        if status != 200:
+            raise Failed(f"the teardown ended with status {status}: {answer!r}")
+        require(lambda: "tasks run" if workload.list_processes(cluster, cluster.machines) else "", "after the teardown")
+
+
+class BadAgent(Fault):
+    """The agent serves, and its tasks must go on. A new service keeps failing there. No alert knows the machine."""
+
+    alerts = ""
+    script: str
+
+    def list_harmed(self, daemon: str) -> list[str]:
+        return []
+
+    def begin(self) -> None:
+        self.run(self.script)
+        self.job = workload.start_failing_service(self.cluster, self.machine)
+
+    def clean_up(self) -> None:
+        self.run(f"aurora job killall --no-batching {workload.PREFIX}{self.job}")
+
+
+class NoExecutor(BadAgent):
+    causes, script = (EXECUTOR,), f"mv {EXECUTOR} /root/"
+
+
+class Noexec(BadAgent):
+    causes = ("noexec",)
+    script = f"mount --bind {WORK_DIRECTORY} {WORK_DIRECTORY}; mount -o remount,bind,noexec {WORK_DIRECTORY}"
+
+
+class EditedResources(Fault):
+    causes, daemons = ("Configuration change not permitted",), ("mesos_slave",)
+
+    def begin(self) -> None:
+        edit = r'/^MESOS_RESOURCES=/s/("?)$/;ports:[20000-31500]\1/'
+        self.run(f"sed -Ei '{edit}' /etc/default/mesos-agent-cluster; systemctl restart --no-block mesos-agent")
+
+
+class TakenPort(Fault):
+    causes = ("port 80 (cluster_balancer_port) is already in use by python3",)
+
+    def list_harmed(self, daemon: str) -> list[str]:
+        return [self.machine] if daemon == "cluster_balancer" else []
+
+    def begin(self) -> None:
+        # The other program answers 404, so that the test cannot take it for the route.
+        self.run("systemctl stop cluster-balancer; systemd-run --collect python3 -m http.server -d /nonexistent 80")
+        self.run("until ss -Hltnp sport 80 | grep python3; do sleep 1; done")
+        self.run("systemctl start --no-block cluster-balancer")
+
+
+class RootOwned(Fault):
+    causes, daemons = ("does not own its data",), ("zookeeper",)
+
+    def begin(self) -> None:
+        self.run(f"systemctl stop zookeeper; chown -R root:root {STATE['zookeeper']}")
+        self.run("systemctl start --no-block zookeeper")
+
+
+class RewrittenHosts(Fault):
+    """As cloud-init does it. After the reboot, the daemons listen on loopback."""
+
+    causes, isolates = ("hosts file", "/etc/hosts"), True
+
+    def begin(self) -> None:
+        self.run(rf"printf '127.0.1.1 {self.machine}\n127.0.0.1 localhost\n' >/etc/hosts")
+        machines.reboot(self.cluster, self.machine)
+
+
+MISTAKES: dict[str, type[Fault]] = {
+    "no-executor": NoExecutor,
+    "noexec": Noexec,
+    "torn-down": TornDown,
+    "edited-resources": EditedResources,
+    "taken-port": TakenPort,
+    "root-owned": RootOwned,
+    "rewritten-hosts": RewrittenHosts,
+}
