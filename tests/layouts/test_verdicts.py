@@ -12,7 +12,7 @@ pytestmark = [
     pytest.mark.xdist_group("verdicts"),
     pytest.mark.parametrize("cluster", [Layout("one machine")], indirect=True, ids=str),
 ]
-OWN = Run("-e aurora_scheduler_executor_path=/srv/executor")
+OWN = Run("-e aurora_scheduler_executor_path=/etc/executor")
 WORK_DIR = "/var/lib/mesos/agent"
 
 
@@ -23,8 +23,8 @@ def expect(done, is_healthy, words=""):
 
 def test_no_playbook_calls_a_cluster_healthy_that_can_start_no_task(cluster):
     for playbook in ("site", "site", "status"):  # the second run has no changes
-        expect(cluster.play(playbook, OWN), False, "the executor /srv/executor is missing")
-    cluster.run_command("one", "touch /srv/executor")
+        expect(cluster.play(playbook, OWN), False, "the executor /etc/executor is missing")
+    cluster.run_command("one", "touch /etc/executor")
     expect(cluster.play("status", OWN, "-e", '{"aurora_cluster_proxy": "{{ nothing }}"}'), True, "could not run")
     cluster.run_command("one", f"mount --bind {WORK_DIR} {WORK_DIR} && mount -o remount,bind,noexec {WORK_DIR}")
     for playbook in ("status", "verify"):
