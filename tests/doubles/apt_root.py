@@ -68,13 +68,15 @@ class AptRoot:
         (self.root / path).parent.mkdir(parents=True, exist_ok=True)
         (self.root / path).write_text(text)
 
-    def build(self, name: str, version: str, depends: str = "", script: str = "") -> tuple[Path, str]:
-        """Return a package's file and its control fields."""
+    def build(self, name: str, version: str, depends: str = "", script: str = "", files: str = "") -> tuple[Path, str]:
+        """Return a package's file and its control fields. files: paths, separated by spaces."""
         place = Path(tempfile.mkdtemp(dir=self.root))
         (place / "DEBIAN").mkdir(mode=0o755)
         control = f"Package: {name}\nVersion: {version}\nArchitecture: all\nMaintainer: a test\nDescription: nothing\n"
         control += f"Depends: {depends}\n" if depends else ""
         (place / "DEBIAN/control").write_text(control)
+        for path in files.split():
+            self.write(f"{place}{path}", version)
         if script:
             (place / "DEBIAN/postinst").write_text(f"#!/bin/sh\n{script}\n")
             (place / "DEBIAN/postinst").chmod(0o755)

@@ -28,12 +28,15 @@ def machine() -> str:
 
 
 def see(path: str = HOSTS, root: str = "/") -> dict[str, str] | None:
-    """Return path, content, hostname and machine; None where a person has to be warned of the file, or it is no short text."""
+    """Return path, content, hostname and machine; None if the file is no short text. `warning` is added if another program writes the file."""
     try:
         content = read(path)
         text = content.decode("utf-8")
     except (OSError, UnicodeDecodeError):
         return None
-    if not content or len(content) > LONGEST or any(rewriters.warnings(content, path, path, "release", root)):
+    if not content or len(content) > LONGEST:
         return None
-    return {"path": os.path.realpath(path), "content": text, "hostname": os.uname().nodename, "machine": machine()}
+    found = {"path": os.path.realpath(path), "content": text, "hostname": os.uname().nodename, "machine": machine()}
+    if warning := next(rewriters.warnings(content, path, path, "release", root), ""):
+        found["warning"] = warning
+    return found

@@ -43,7 +43,7 @@ def as_wanted(seen: Mapping, arguments: Mapping[str, object], differs: dict | No
         return None
     if plan.content != content:
         return differs
-    if warnings or plan.warnings:
+    if warnings or plan.warnings or seen.get("warning"):
         return None
     more = {} if wanted["brief"] else told(content, plan, request)
     return {"changed": False, "path": seen["path"], "released": plan.released, "machine": seen["machine"], **more}

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils._apt import calls, packages
 from ansible_collections.aurora.cluster.plugins.module_utils._apt.calls import Apt, Failed
+from ansible_collections.aurora.cluster.plugins.module_utils._apt.programs import find_missing_programs
 from doubles.apt_root import AptRoot, run_command
 
 pytestmark = pytest.mark.system
@@ -179,3 +180,31 @@ def test_an_installation_removes_no_package_of_the_user(machine, monkeypatch):
     monkeypatch.setattr(packages, "find_our_packages", lambda: ["framework"])
     packages.install(machine.apt, ["mesos=2"])
     assert machine.list_versions() == {"mesos": "2"}
+
+
+FILES = "/usr/bin/tool /usr/bin/diverted /usr/bin/excluded /usr/share/doc/tool/bin/sample /etc/tool.py"
+
+
+def test_only_a_program_that_dpkg_would_install_is_missing_and_it_returns_in_its_version(machine):
+    tool = ("tool", "1", "", "", FILES)
+    machine.install(tool)
+    machine.publish("main", tool, ("tool", "2", "", "", FILES))
+    for path in FILES.split():
+        Path(f"{machine.root}{path}").unlink()
+    machine.write("var/lib/dpkg/diversions", "/usr/bin/diverted\n/usr/bin/elsewhere\n:\n")
+    machine.write("etc/dpkg/dpkg.cfg.d/small", "path-exclude=/usr/bin/*\npath-include /usr/bin/[dt]*\n")
+    machine.write("etc/dpkg/dpkg.cfg.d/small.old", "path-exclude=*\n")
+    assert find_missing_programs(run_command, ["tool", "unknown"]) == {"tool": ["/usr/bin/tool"]}
+    packages.reinstall(machine.apt, ["tool"])
+    assert (machine.root / "usr/bin/tool").read_text() == "1"
+
+
+def test_a_program_that_cannot_be_put_back_is_an_error(machine):
+    machine.publish("main", ("tool", "2", "", "", FILES))
+    machine.install(("tool", "1", "", "", FILES))
+    (machine.root / "usr/bin/tool").unlink()
+    with pytest.raises(Failed, match="could not put it back from tool 1"):
+        packages.reinstall(machine.apt, ["tool"])
+    machine.hold("tool")
+    with pytest.raises(calls.Forbidden, match="apt-mark unhold tool"):
+        packages.reinstall(machine.apt, ["tool"])

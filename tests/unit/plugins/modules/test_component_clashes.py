@@ -142,3 +142,12 @@ def test_an_error_does_not_show_what_may_be_a_secret(name, value):
     [problem] = find_problems(name, value, load_roles())
     assert problem.startswith(name)
     assert "hunter2" not in problem
+
+
+@pytest.mark.parametrize("serves", [True, False])
+def test_the_owner_is_checked_between_two_crashes(tmp_path, serves):
+    (tmp_path / "CURRENT").write_text("x")
+    state = {"directories": [str(tmp_path)], "patterns": ["CURRENT"]}
+    daemon = {"differs": {}, "active": True, "starting": True}
+    found = clashes.list_clashes(None, {str(tmp_path): OTHER}, daemon, state, True, serves)
+    assert ("does not own its data" in " ".join(found)) != serves
