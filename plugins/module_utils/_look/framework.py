@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Read in the leading master's /state whether Aurora can start tasks. A scheduler is not told when its framework is removed."""
+"""Read in the leading master's /state whether Aurora can start tasks. A scheduler may not notice that its framework was removed."""
 
 from __future__ import annotations
 
@@ -27,7 +27,8 @@ def find_framework(state: dict[str, Any], schedulers: list[dict[str, Any]]) -> d
     """Return the present framework of these schedulers. The master may also know their earlier ones, and another Aurora."""
     names = {member.get("hostname", member["host"]).lower() for member in schedulers}
     ports = tuple(f":{port}" for member in schedulers for port in member["ports"])
-    own, alike = [], []
+    own: list[dict[str, Any]] = []
+    alike: list[dict[str, Any]] = []
     for framework in state["frameworks"] + state.get("completed_frameworks", []):
         is_here = framework.get("hostname", "").lower() in names
         if looks_like_aurora(framework) or (is_here and framework.get("webui_url", "").endswith(ports)):

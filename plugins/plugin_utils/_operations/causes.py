@@ -214,7 +214,7 @@ def find_faults(
 
 
 def describe_causes(faults: list[Fault]) -> list[str]:
-    """Return one line for each machine, with its faults of the first kind, and those that this kind does not explain."""
+    """Return one line for each machine, with its faults of the first kind, and the faults that this kind does not explain."""
     first: dict[str, Kind] = {}
     texts: dict[str, list[str]] = {}
     for fault in faults:

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Turn all that the status has seen into its first lines: the causes, and the steps in their order."""
+"""Turn the machines' answers into the first lines of the status: the causes, and the steps in their order."""
 
 from __future__ import annotations
 

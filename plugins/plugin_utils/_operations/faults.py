@@ -27,7 +27,7 @@ class Kind(IntEnum):
     EDITED = auto()  # an agent's settings, by hand
     NOEXEC = auto()
     NO_EXECUTOR = auto()
-    NO_OWN_EXECUTOR = auto()  # one that the user provides
+    NO_OWN_EXECUTOR = auto()  # the user provides this executor
     DIFFERS = auto()  # a failing daemon's files, from the inventory
     FAILS = auto()
     IDLE = auto()
