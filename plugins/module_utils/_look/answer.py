@@ -32,7 +32,7 @@ def ask_daemon(run: Run, params: dict, unit: str, seen: dict) -> dict | None:
     port = int(deployed) if deployed.isdigit() else asked["port"]
     question = partial(ask, params["component"], reached_at(asked["host"], asked["address"]), [port], **more)
     answer = hanging.ask_patiently(question, daemon)
-    if answer["mode"] == "down":  # restarted as one that has not read its settings
+    if answer["mode"] == "down":  # restarted like a daemon that has not read its settings
         daemon["unread"] = daemon["unread"] or listening.silence(run, unit, port)
     bound = loopback.find_loopback(unit, port)
     if bound and seen["settings"] and loopback.binds_to_name(params["settings"], asked["host"]):

@@ -111,7 +111,7 @@ def _add_clashes(run: look.Run, params: dict, seen: dict) -> None:
 
 
 def see(run: look.Run, params: dict) -> dict:
-    """Return what there is of the component."""
+    """Return the facts about the component."""
     seen: dict = {"problems": [], "settings": None, "wanted": params["wanted"]}
     unit = params["daemons"][0]["unit"] if params["daemons"] else ""
     _add_programs(run, params, seen)

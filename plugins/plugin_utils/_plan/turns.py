@@ -46,7 +46,7 @@ def _waits_for_others(component: str, looks: Mapping[str, Looks]) -> bool:
     return False
 
 
-def _is_cut_off(component: str, seen: Mapping[str, Any]) -> bool:
+def _is_cut_off(component: str, seen: dict[str, Any]) -> bool:
     """Return whether a member has no vote because it listens on loopback. A ZooKeeper server may vote over connections that it opens."""
     on_loopback = any(daemon.get("loopback") for daemon in seen["daemons"].values())
     return on_loopback and not (component == "zookeeper" and resize.serves(seen))
@@ -59,7 +59,7 @@ def keep_voters_apart(component: str, rows: list[Row], looks: Mapping[str, Looks
     for row in rows:
         seen = looks[component][row.host]
         if row.state in (RESTART, INSTALL) and row.turn in (TURN_START, TURN_ROLL) and _is_cut_off(component, seen):
-            row.turn = TURN_START  # in a turn of its own, it might wait for members that are cut off too
+            row.turn = TURN_START  # in a turn of its own, it might wait for other members on loopback
             continue
         if (
             row.turn != TURN_START

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An agent's checkpoint tells a hand edit from a change of the inventory."""
+"""An agent's checkpoint separates a hand edit from a change of the inventory."""
 
 from __future__ import annotations
 
