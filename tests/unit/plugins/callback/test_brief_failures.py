@@ -14,6 +14,7 @@ import time
 from pathlib import Path
 
 import pytest
+from run_ansible import link_stand_in
 
 pytestmark = pytest.mark.ansible
 
@@ -90,7 +91,7 @@ def outputs(tmp_path_factory):
     (place / "hosts.ini").write_text(hosts)
     return {
         callback: subprocess.run(
-            ["ansible-playbook", "-i", place / "hosts.ini", place / "play.yml"],
+            [sys.executable, f"{link_stand_in()}/ansible-playbook", "-i", place / "hosts.ini", place / "play.yml"],
             cwd=ROOT,
             env={**ENVIRONMENT, "ANSIBLE_STDOUT_CALLBACK": callback},
             stdout=subprocess.PIPE,

@@ -42,10 +42,10 @@ blank = st.sampled_from([b"", b" ", b"\r", b"# a comment"])
 
 
 @st.composite
-def files(draw):
-    lines = draw(st.lists(st.one_of(host_lines(), noise, blank), max_size=8))
+def files(draw, ends_with_newline=False):
+    lines = draw(st.lists(st.one_of(host_lines(), noise, blank), min_size=int(ends_with_newline), max_size=8))
     content = b"".join(line + draw(st.sampled_from([b"\n", b"\n", b"\r\n"])) for line in lines)
-    if content and draw(st.booleans()):
+    if content and not ends_with_newline and draw(st.booleans()):
         content = content[:-1]
     return draw(st.sampled_from([b"", b"", b"\xef\xbb\xbf"])) + content
 
@@ -249,11 +249,10 @@ def names_to_find(content):
 
 @pytest.mark.slow
 @settings(max_examples=600)
-@given(files(), st.lists(st.tuples(requests(), edits()), min_size=1, max_size=4))
+@given(files(ends_with_newline=True), st.lists(st.tuples(requests(), edits()), min_size=1, max_size=4))
 def test_edits_between_the_runs_stay_and_every_name_returns(content, steps):
     """The same edits to a file that never had a block tell what is to be left."""
     content = content.removeprefix(b"\xef\xbb\xbf")
-    assume(content.endswith(b"\n"))
     here, alone, exact = content, split_lines(content), True
     for request, edit in steps:
         here = apply(here, request)
