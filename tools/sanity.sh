@@ -32,10 +32,25 @@ from types import SimpleNamespace
 print(get_venv_packages(SimpleNamespace(version="3"))["pip"].replace(".", "_"))
 PY
 )"
+ln -sfn "$venv" "$home/.ansible/test/cache/venv"
 cat >"$home/.ansible/test/cache/get_pip_$pip_version.py" <<'PY'
 import ensurepip
+import shutil
+import sys
+import sysconfig
+from pathlib import Path
 
-ensurepip.bootstrap()
+# Nine environments need pip, and ensurepip takes seconds each time. A copy for the same Python is compiled already.
+packages = Path(sysconfig.get_path("purelib"))
+ready = Path(__file__).with_name("venv") / packages.relative_to(sys.prefix)
+if (ready / "pip").is_dir():
+    for directory in [ready / "pip", *ready.glob("pip-[0-9]*.dist-info")]:
+        shutil.copytree(directory, packages / directory.name)
+else:
+    ensurepip.bootstrap()
+
+# By default, pylint spends a quarter of its time on garbage collections that free almost nothing.
+(packages / "collect_less.pth").write_text("import gc; gc.set_threshold(100_000, 50, 100)\n")
 PY
 
 # ansible-test hides PIP_* variables from pip; a configuration file reaches it.
