@@ -15,12 +15,12 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import LE
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import contradictions
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import OUTAGE, Groups, Looks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.faults import SEPARATE, SYMPTOMS, Fault, Kind
-from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.findings import Findings
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import Loss
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.turns import list_expired
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.asked import explain_silence, list_disk_problems
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.findings import Findings
 
 Answers = Mapping[str, Mapping[str, Mapping[str, Any]]]  # component -> host -> answer
 

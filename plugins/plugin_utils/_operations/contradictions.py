@@ -15,12 +15,11 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look.cluster_healt
 from ansible_collections.aurora.cluster.plugins.module_utils._look.executor import describe_missing_executor
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import Looks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.faults import Fault, Kind
-from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.findings import Findings
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.difference import programs
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hand_edits import describe_hand_edits
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import ALL_UNITS, TASKS
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.findings import Findings
 
 
 def find_name_fault(host: str, looks: Looks, unresolved: list[str], findings: Findings) -> Fault | None:
@@ -42,9 +41,7 @@ def list_missing(seen: Mapping[str, Any]) -> list[str]:
 
 def explain_failure(fault: Fault, seen: Mapping[str, Any], findings: Findings) -> Fault:
     """Return the fault of a unit that does not serve with the sentences of preflight or the plan, if they have any."""
-    stoppers = [
-        text for stopped in (fault.unit, ALL_UNITS) for text in findings.preflight.list_stoppers(fault.host, stopped)
-    ]
+    stoppers = findings.list_unit_stoppers(fault.host, fault.unit)
     if fault.kind != Kind.IDLE:
         stoppers += seen.get("clashes", [])
     if stoppers:
@@ -71,7 +68,7 @@ def find_launch_faults(hostvars: Any, looks: Looks, findings: Findings) -> Itera
         machine = raw(hostvars, host).get("_common_machine", {})
         noexec = {os.path.normpath(place["path"]) for place in machine.get("directories", []) if place["noexec"]}
         if noexec.intersection(map(os.path.normpath, seen["directories"])):
-            for text in findings.preflight.list_stoppers(host, TASKS):
+            for text in findings.list_task_stoppers(host):
                 yield Fault(host, Kind.NOEXEC, text, "mesos_slave")
         if (path := machine.get("missing_executor")) and (list_missing(seen) or is_path_deployed):
             kind = Kind.NO_EXECUTOR if list_missing(seen) else Kind.NO_OWN_EXECUTOR

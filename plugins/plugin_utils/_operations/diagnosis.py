@@ -12,9 +12,9 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader i
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import causes, remedies
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import Groups, Looks, list_divergences
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.faults import Fault, Kind
-from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.findings import Findings
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import find_losses
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import REFUSED
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.findings import Findings
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.steps import Step
 
 

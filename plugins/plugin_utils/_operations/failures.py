@@ -13,10 +13,10 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers
     collect_looks,
     merge_answers,
 )
-from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.findings import Findings
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import find_losses
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.recovery_terms import describe_loss
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.findings import Findings
 
 ADVICE = "aurora.cluster.status prints the remedy."
 

@@ -10,13 +10,13 @@ from dataclasses import replace
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import Looks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.faults import Fault, Kind
-from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.findings import Findings
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import table, ways_out
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import Loss, find_damaged_file
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.resize import majority
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import REFUSED
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.turns import is_healthy
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.findings import Findings
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.steps import Step
 
 # What aurora.cluster.site does about a fault.

@@ -29,7 +29,6 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.backup import age
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.backup_timer import read_timer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.diagnosis import diagnose_cluster
-from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.findings import compare_machines
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.summary import (
     cluster_units,
     describe_machine,
@@ -49,6 +48,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import 
     join_names,
     node_exporters,
 )
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.findings import compare_machines
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.steps import Step
 
 # See playbooks/_parts/state.yml.

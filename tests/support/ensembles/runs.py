@@ -10,7 +10,6 @@ from typing import NamedTuple
 from ansible_collections.aurora.cluster.plugins.module_utils._look.quorum import keeps_quorum
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import drill, remedies
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.diagnosis import diagnose_cluster
-from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.findings import Findings
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import (
     machines,
     orders,
@@ -20,6 +19,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import (
     unplanned,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.recovery_terms import Recovery, Request
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.findings import Findings
 
 from ensembles.facts import observe
 from ensembles.truth import KINDS, MASTER, SCHEDULER, Member, World, change, configure, empty, start, stop

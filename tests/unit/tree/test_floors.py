@@ -74,6 +74,7 @@ def test_preflight_is_not_a_library():
     assert {name.removeprefix(inside) for name in used if name.startswith(inside)} == {
         "asked",
         "cluster_problems",
+        "findings",
         "machine_problems",
         "option_problems",
         "owners",

@@ -12,8 +12,8 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look.last_error im
 from ansible_collections.aurora.cluster.plugins.module_utils._look.unit import telling
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import answers, backup, failures, remedies
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.faults import Fault, Kind
-from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.findings import compare_machines
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.status import cluster_status
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.findings import compare_machines
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.steps import write_command
 from members import GROUP, MACHINE, UNITS, fresh, member
 

@@ -4,18 +4,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import setting
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain_groups, plain_variables
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain_groups
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.lazy_variables import LazyVariables
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import load_roles
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
-from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import Groups
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.machines import check_machine
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import ALL_UNITS, TASKS, Problems
 
 
 @dataclass
@@ -26,27 +24,14 @@ class Findings:
     notes: list[str] = field(default_factory=list)
     refusal: str = ""  # of the whole plan, whose rows then mean nothing
 
+    def list_unit_stoppers(self, host: str, unit: str) -> list[str]:
+        return self.preflight.list_stoppers(host, unit) + self.preflight.list_stoppers(host, ALL_UNITS)
 
-class LazyVariables(Mapping):
-    """A machine's variables, of which only those are evaluated that a check reads. A lookup in another one may create a password."""
-
-    def __init__(self, hostvars: Any, host: str) -> None:
-        self.hostvars, self.host, self.variables = hostvars, host, hostvars[host]
-
-    def __getitem__(self, name: str) -> Any:
-        value = plain_variables(self.variables, [name])[name]
-        if isinstance(value, Unresolved) and load_roles().role_of(name):  # it may use the role's defaults
-            return setting(self.hostvars, {}, name, self.host)
-        return value
-
-    def __iter__(self) -> Iterator[str]:
-        return iter(self.variables)
-
-    def __len__(self) -> int:
-        return len(self.variables)
+    def list_task_stoppers(self, host: str) -> list[str]:
+        return self.preflight.list_stoppers(host, TASKS)
 
 
-def compare_machines(hostvars: Any, groups: Groups, plan: dict[str, Any], refusal: str) -> Findings:
+def compare_machines(hostvars: Any, groups: Mapping[str, list[str]], plan: dict[str, Any], refusal: str) -> Findings:
     groups, known = plain_groups(groups), load_roles()
     hosts = groups.get("aurora_cluster", [])
     unread = dict.fromkeys(hosts)
