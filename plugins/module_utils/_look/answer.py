@@ -30,11 +30,14 @@ def ask_daemon(run: Run, params: dict, unit: str, seen: dict) -> dict | None:
     deployed = (seen["settings"] or {}).get(asked["setting"], "")
     more = {name: asked[name] for name in ("library_port", "agents") if asked[name]}
     port = int(deployed) if deployed.isdigit() else asked["port"]
-    question = partial(ask, params["component"], reached_at(asked["host"], asked["address"]), [port], **more)
+    bound = loopback.find_loopback(unit, port)
+    is_astray = bound and seen["settings"] and loopback.binds_to_name(params["settings"], asked["host"])
+    # A ZooKeeper server on loopback may still vote, over connections that it opens. So it must not count as down.
+    host = bound if is_astray and params["component"] == "zookeeper" else reached_at(asked["host"], asked["address"])
+    question = partial(ask, params["component"], host, [port], **more)
     answer = hanging.ask_patiently(question, daemon)
     if answer["mode"] == "down":  # restarted like a daemon that has not read its settings
         daemon["unread"] = daemon["unread"] or listening.silence(run, unit, port)
-    bound = loopback.find_loopback(unit, port)
-    if bound and seen["settings"] and loopback.binds_to_name(params["settings"], asked["host"]):
+    if is_astray:
         loopback.note_loopback(daemon, bound, asked["host"], asked["address"] or "")
     return answer

@@ -24,12 +24,12 @@ def look_at(tmp_path, monkeypatch):
         monkeypatch.setattr(socket, "gethostbyname", lambda _name: resolved)
         monkeypatch.setattr(socket, "getaddrinfo", lambda *_: [])
         monkeypatch.setattr(_listening, "parse_unit", lambda _text: holder)
-        monkeypatch.setattr(answer, "ask", lambda *_: seen["answer"])
+        monkeypatch.setattr(answer, "ask", lambda _daemon, host, _ports: {**seen["answer"], "asked_at": host})
         with socket.create_server(("127.0.1.1", 0)) as server:
             ask = dict.fromkeys(("library_port", "agents", "setting"))
             ask.update(host="a", address=address, port=server.getsockname()[1])
             params = {"component": "zookeeper", "ask": ask, "settings": {"path": path, "form": "properties"}}
-            answer.ask_daemon(None, params, UNIT, seen)
+            seen["answer"] = answer.ask_daemon(None, params, UNIT, seen)
         return seen
 
     return look
@@ -44,6 +44,10 @@ def test_the_restart_is_planned_at_once_and_happens_after_the_name_has_moved(loo
     assert expect_restarts({"a": seen}, {"a": {}}) == {"a"}
     assert rows("zookeeper", a=seen)["a"] == ("restart", "start")
     assert list_units_to_renew(look_at(HOME), {}) == [UNIT]
+
+
+def test_a_server_that_may_still_vote_is_asked_where_it_listens(look_at):
+    assert look_at(HOME)["answer"]["asked_at"] == "127.0.1.1"
 
 
 @pytest.mark.parametrize(
