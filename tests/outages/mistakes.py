@@ -55,12 +55,12 @@ class NoExecutor(BadAgent):
 
 
 class Noexec(BadAgent):
-    causes = ("noexec",)
+    causes = ("is mounted noexec",)
     script = f"mount --bind {WORK_DIRECTORY} {WORK_DIRECTORY}; mount -o remount,bind,noexec {WORK_DIRECTORY}"
 
 
 class EditedResources(Fault):
-    causes, daemons = ("Configuration change not permitted",), ("mesos_slave",)
+    causes, daemons = ("cannot start with the edited resources",), ("mesos_slave",)
 
     def begin(self) -> None:
         edit = r'/^MESOS_RESOURCES=/s/("?)$/;ports:[20000-31500]\1/'
@@ -91,7 +91,7 @@ class RootOwned(Fault):
 class RewrittenHosts(Fault):
     """As cloud-init does it. After the reboot, the daemons listen on loopback."""
 
-    causes, isolates = ("hosts file", "/etc/hosts"), True
+    causes, isolates = ("the hosts file lacks",), True
 
     def begin(self) -> None:
         self.run(rf"printf '127.0.1.1 {self.machine}\n127.0.0.1 localhost\n' >/etc/hosts")

@@ -21,7 +21,6 @@ SYNONYMS = {
 }
 # The steps that `status` leaves to the operator, and what the operator types. All values come from the printed words.
 MANUAL_STEPS = {
-    r"[Rr]un (?P<command>systemctl restart [\w-]+) on (?P<machine>\w+)": "{command}",
     r"^- (?P<machine>\w+): .*run `(?P<command>chown [^`]+)`": "{command}",
     r"^- (?P<machine>\w+): .*\(pid (?P<pid>\d+),.*stop that process": "kill {pid}",
     r"^- (?P<machine>\w+): .*containing (?P<path>\S+) .*remount it with exec": "mount -o remount,bind,exec {path}",
