@@ -80,7 +80,10 @@ def _judge_unit(unit: str, seen: Mapping[str, Any], answer: Mapping[str, Any] | 
     if not daemon["active"]:
         if unit not in seen.get("units", [unit]):
             return Kind.MISSING, "is not installed"
-        if "ActiveState=activating" in daemon.get("words", ""):
+        words = daemon.get("words", "")
+        # After each crash, a unit is deactivating while its ExecStopPost runs.
+        has_crashed = "ActiveState=deactivating" in words and "Result=success" not in words
+        if has_crashed or "ActiveState=activating" in words:
             return Kind.FAILS, "keeps failing"
         return Kind.STOPPED, "is stopped"
     if daemon.get("hangs"):
