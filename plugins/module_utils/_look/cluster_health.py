@@ -52,7 +52,7 @@ def _see_framework(state: dict, schedulers: list[dict], host: str, port: int, ti
 
     found = framework.find_framework(state, schedulers)
     return {
-        "framework": framework.judge_framework(state, found, count_active),
+        "framework": framework.judge_framework(state, schedulers, count_active),
         "failed_launches": framework.describe_failed_launches(state, found, time.time()) if found else [],
     }
 

@@ -23,15 +23,20 @@ def looks_like_aurora(framework: dict[str, Any]) -> bool:
     return has_thermos or framework["name"].lower() == "aurora"
 
 
+def _has_scheduler_port(framework: dict[str, Any], schedulers: list[dict[str, Any]]) -> bool:
+    """The embedded scheduler adds a path to the address of its page, and the upstream scheduler does not."""
+    ports = tuple(f":{port}" for member in schedulers for port in member["ports"])
+    return str(framework.get("webui_url", "")).removesuffix("/scheduler").endswith(ports)
+
+
 def find_framework(state: dict[str, Any], schedulers: list[dict[str, Any]]) -> dict[str, Any] | None:
     """Return the present framework of these schedulers. The master may also know their earlier ones, and another Aurora."""
     names = {member.get("hostname", member["host"]).lower() for member in schedulers}
-    ports = tuple(f":{port}" for member in schedulers for port in member["ports"])
     own: list[dict[str, Any]] = []
     alike: list[dict[str, Any]] = []
     for framework in state["frameworks"] + state.get("completed_frameworks", []):
         is_here = framework.get("hostname", "").lower() in names
-        if looks_like_aurora(framework) or (is_here and framework.get("webui_url", "").endswith(ports)):
+        if looks_like_aurora(framework) or (is_here and _has_scheduler_port(framework, schedulers)):
             (own if is_here else alike).append(framework)
 
     def rank_framework(framework: dict[str, Any]) -> tuple[bool, float]:
@@ -40,10 +45,12 @@ def find_framework(state: dict[str, Any], schedulers: list[dict[str, Any]]) -> d
     return max(own or alike, key=rank_framework, default=None)
 
 
-def judge_framework(state: dict[str, Any], framework: dict[str, Any] | None, count_active: Callable[[], float]) -> str:
+def judge_framework(state: dict[str, Any], schedulers: list[dict[str, Any]], count_active: Callable[[], float]) -> str:
     """count_active: asks the master for the number of all active frameworks, because its ACLs may hide Aurora's."""
+    framework = find_framework(state, schedulers)
     if framework is None:
-        return UNKNOWN if count_active() else INACTIVE
+        others = [one for one in state["frameworks"] if one["active"] and not _has_scheduler_port(one, schedulers)]
+        return UNKNOWN if count_active() > len(others) else INACTIVE
     if all(framework is not present for present in state["frameworks"]):
         return REMOVED
     return ACTIVE if framework["active"] else INACTIVE

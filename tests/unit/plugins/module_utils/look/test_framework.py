@@ -10,8 +10,8 @@ SCHEDULERS = [{"host": "One", "ports": [8081]}, {"host": "two", "hostname": "two
 NOT_LAUNCHED, CRASHED, KILLED = ["FAILED"], ["STARTING", "FAILED"], ["KILLED"]
 
 
-def make(active, name="Aurora", host="one", port=8081, time=1):
-    url = f"http://{host}:{port}"
+def make(active, name="Aurora", host="one", port=8081, time=1, path=""):
+    url = f"http://{host}:{port}{path}"
     return {"active": active, "name": name, "hostname": host, "webui_url": url, "tasks": [], "registered_time": time}
 
 
@@ -21,7 +21,9 @@ CASES = {
     "under another host name": ([make(True, host="one.local")], [], "active"),
     "disconnected": ([make(False)], [], "inactive"),
     "not yet at a new master": ([], [], "inactive"),
-    "not shown": ([make(True, "marathon", port=8080)], [], "unknown"),
+    "only another one is at a new master": ([make(True, "marathon", port=8080)], [], "inactive"),
+    "renamed under another host name": ([make(True, "mine", "one.local")], [], "unknown"),
+    "embedded, renamed and removed": ([], [make(False, "mine", path="/scheduler")], "removed"),
     "removed": ([], [make(False)], "removed"),
     "removed beside others": ([make(True, "marathon", port=8080), make(True, host="x")], [make(False)], "removed"),
     "removed beside an earlier one": ([make(False)], [make(False, time=2)], "removed"),
@@ -33,8 +35,12 @@ CASES = {
 @pytest.mark.parametrize(("present", "completed", "verdict"), CASES.values(), ids=CASES)
 def test_the_master_decides_whether_the_framework_is_active(present, completed, verdict):
     state = {"frameworks": present, "completed_frameworks": completed}
-    found = framework.find_framework(state, SCHEDULERS)
-    assert framework.judge_framework(state, found, lambda: sum(one["active"] for one in present)) == verdict
+    assert framework.judge_framework(state, SCHEDULERS, lambda: sum(one["active"] for one in present)) == verdict
+
+
+def test_a_framework_that_the_master_counts_but_hides_is_unknown():
+    state = {"frameworks": [make(True, "marathon", port=8080)]}
+    assert framework.judge_framework(state, SCHEDULERS, lambda: 2) == "unknown"
 
 
 @pytest.mark.parametrize(
