@@ -59,9 +59,9 @@ def explain_failure(fault: Fault, seen: Mapping[str, Any], findings: Findings) -
 
 
 def find_launch_faults(hostvars: Any, looks: Looks, findings: Findings) -> Iterator[Fault]:
-    """Yield what keeps a deployed agent from starting any task. A path of the inventory counts only once it is deployed."""
-    schedulers = [daemon for seen in looks["aurora_scheduler"].values() for daemon in seen["daemons"].values()]
-    is_path_deployed = any(not daemon["differs"] for daemon in schedulers)
+    """Yield what keeps a deployed agent from starting any task. The inventory's executor does not count while the schedulers use another."""
+    schedulers = [seen.get("settings") or {} for seen in looks["aurora_scheduler"].values()]
+    deployed = {settings["thermos_executor_path"] for settings in schedulers if settings.get("thermos_executor_path")}
     for host, seen in looks["mesos_slave"].items():
         if seen.get("settings") is None:
             continue
@@ -70,7 +70,7 @@ def find_launch_faults(hostvars: Any, looks: Looks, findings: Findings) -> Itera
         if noexec.intersection(map(os.path.normpath, seen["directories"])):
             for text in findings.list_task_stoppers(host):
                 yield Fault(host, Kind.NOEXEC, text, "mesos_slave")
-        if (path := machine.get("missing_executor")) and (list_missing(seen) or is_path_deployed):
+        if (path := machine.get("missing_executor")) and (path in deployed or not deployed):
             kind = Kind.NO_EXECUTOR if list_missing(seen) else Kind.NO_OWN_EXECUTOR
             yield Fault(host, kind, describe_missing_executor(path), "mesos_slave")
 

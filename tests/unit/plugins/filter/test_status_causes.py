@@ -229,6 +229,24 @@ def test_an_agent_that_cannot_start_the_executor_is_unhealthy_although_it_serves
     assert diagnose(cluster) == ([problem, f"c: the executor {EXECUTOR} is missing, so no task can start"], ["", SITE])
 
 
+@pytest.mark.parametrize(("deployed", "missing", "count"), [(EXECUTOR, [], 1), ("/old/executor", [EXECUTOR], 0)])
+def test_only_the_deployed_executor_counts_while_changes_are_pending(cluster, deployed, missing, count):
+    settings = {"native_log_file_path": "/db", "thermos_executor_path": deployed}
+    for host in GROUP:
+        mode = "leader" if host == "b" else "follower"
+        put(cluster, host, "aurora_scheduler", mode, settings=settings, unit_differs={"/etc/flags": "content"})
+    put(cluster, "c", "mesos_slave", "follower", missing_programs=missing)
+    inspect(cluster, "c", missing_executor=EXECUTOR)
+    assert len(diagnose(cluster)[0]) == count
+
+
+def test_the_log_of_a_leader_with_an_inactive_framework_is_read(cluster):
+    schedulers = {host: {"mode": "leader" if host == "b" else "follower", "healthy": True} for host in GROUP}
+    for host in GROUP:
+        cluster[host][answers.STATE].update(framework="inactive", members={"aurora_scheduler": schedulers})
+    assert [answers.list_units_to_examine(cluster, host) for host in GROUP] == [[], [UNITS["aurora_scheduler"]], []]
+
+
 def test_other_findings_on_a_serving_machine_are_notes(cluster):
     inspect(cluster, "a", listening=[NGINX], silent_proxies={"proxy:3128": "refused"}, clock_offset=90)
     inspect(cluster, "b")
