@@ -286,6 +286,12 @@ def test_each_of_several_faults_keeps_its_cause_and_its_step(cluster):
     assert [words in step for words, step in zip(steps, status["advice"], strict=True)] == [True] * 4
 
 
+@pytest.mark.parametrize(("result", "words"), [("exit-code", "keeps failing"), ("success", "is stopped")])
+def test_a_unit_that_is_just_ending_has_crashed_or_was_stopped(cluster, result, words):
+    put(cluster, "c", "aurora_scheduler", unit_active=False, unit_words=f"Result={result} ActiveState=deactivating")
+    assert diagnose(cluster)[0] == [f"c: aurora-scheduler {words}"]
+
+
 def test_an_unknown_cause_is_called_unknown(cluster):
     put(cluster, "c", "mesos_slave", **FAILING)
     cluster["c"][answers.OUTAGE]["errors"]["mesos-agent.service"] = {"last_lines": ["why", "exit"], "restarts": 7}
