@@ -11,7 +11,7 @@ from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.module_utils._look import framework
-from ansible_collections.aurora.cluster.plugins.module_utils._look.cluster_health import blame_for_framework
+from ansible_collections.aurora.cluster.plugins.module_utils._look.cluster_health import blame_for_framework, leading
 from ansible_collections.aurora.cluster.plugins.module_utils._look.executor import describe_missing_executor
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import Looks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.faults import Fault, Kind
@@ -79,7 +79,9 @@ def find_framework_faults(state: Mapping[str, Any]) -> Iterator[Fault]:
     for component, host in blame_for_framework(dict(state)):
         text = framework.PROBLEMS[state["framework"]]
         if component == "mesos_master":
-            yield Fault(host, Kind.REMOVED, text, component)
+            schedulers = state["members"].get("aurora_scheduler", {})
+            unaware = tuple(name for name in leading(schedulers) if schedulers[name]["healthy"])
+            yield Fault(host, Kind.REMOVED, text, component, unaware=unaware)
         else:
             yield Fault(
                 host, Kind.IDLE, f"aurora-scheduler leads, but {text}", component, COMPONENTS[component].units[0]

@@ -55,3 +55,4 @@ class Fault:
     text: str
     component: str = ""  # "" for the whole machine
     unit: str = ""
+    unaware: tuple[str, ...] = ()  # the leading scheduler, if it has not noticed that its framework was removed

@@ -126,6 +126,16 @@ def _advise_start_by_hand(faults: list[Fault]) -> list[Step]:
     return [Step(text, hosts=hosts, systemctl=f"start {unit}") for unit, hosts in stopped.items()]
 
 
+def _advise_on_removal(masters: list[str], schedulers: list[str]) -> Step:
+    text = "Restart the leading master, which then forgets the removal."
+    components = "mesos_master"
+    if schedulers:  # the upstream scheduler compares its tasks with the master's after an election, and then hourly
+        text += " Restart the leading scheduler too, which takes the ended tasks for running."
+        components += ",aurora_scheduler"
+    text += " Aurora then starts its tasks again, which can take some minutes."
+    return Step(text, "restart", {"restart_components": components}, sorted({*masters, *schedulers}))
+
+
 def advise_on_daemons(faults: list[Fault], leaderless: list[str], refusals: list[Step | None]) -> list[Step]:
     """Return the steps for the daemons, the first step first. refusals: those of site, each with its way out if it has one."""
     rejoins = []
@@ -149,8 +159,7 @@ def advise_on_daemons(faults: list[Fault], leaderless: list[str], refusals: list
             if any(fault.component == "mesos_master" for fault in faults if fault.kind != Kind.REMOVED)
             else 0
         )
-        text = "Restart the leading master, which then forgets the removal. Aurora then starts its tasks again."
-        steps.insert(place, Step(text, "restart", {"restart_components": "mesos_master"}, masters))
+        steps.insert(place, _advise_on_removal(masters, [host for fault in faults for host in fault.unaware]))
     for component, hosts in _group_by_component(faults, Kind.IDLE).items():
         if COMPONENTS[component].units:
             text = f"If this lasts for two minutes, restart {component} on {join_names(hosts)}."

@@ -312,9 +312,10 @@ def test_a_removed_framework_needs_a_restart_of_the_leading_master(cluster, do_s
     cluster["a"][answers.STATE]["framework"] = "removed"
     for host in GROUP if do_schedulers_exit else []:
         put(cluster, host, "aurora_scheduler", **FAILING)
+    components = "mesos_master" if do_schedulers_exit else "mesos_master,aurora_scheduler"
     assert diagnose(cluster) == (
         ["b: the leading master has removed Aurora's framework and ended its tasks"],
-        ["ansible-playbook aurora.cluster.restart --limit b -e restart_components=mesos_master"],
+        [f"ansible-playbook aurora.cluster.restart --limit b -e restart_components={components}"],
     )
 
 
