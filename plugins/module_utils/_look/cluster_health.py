@@ -46,13 +46,17 @@ def _tasks(state: dict) -> list[dict]:
     ]
 
 
-def _see_framework(state: dict, schedulers: list[dict], host: str, port: int, timeout: float) -> dict:
-    def count_active() -> float:
-        return fetch_json(host, port, "/metrics/snapshot", timeout)["master/frameworks_active"]
+def _see_framework(state: dict, schedulers: list[dict], said: dict, master: str, timeout: float) -> dict:
+    def read_metric(name: str) -> float:
+        return fetch_json(master, said["mesos_master"][master]["port"], "/metrics/snapshot", timeout)[f"master/{name}"]
 
     found = framework.find_framework(state, schedulers)
+    verdict = framework.judge_framework(state, schedulers, lambda: read_metric("frameworks_active"))
+    claimed = max(answer.get("running", 0) for answer in said["aurora_scheduler"].values())
+    if found and found["active"] and framework.is_stale(state, found, claimed, lambda: read_metric("tasks_running")):
+        verdict = framework.STALE
     return {
-        "framework": framework.judge_framework(state, schedulers, count_active),
+        "framework": verdict,
         "failed_launches": framework.describe_failed_launches(state, found, time.time()) if found else [],
     }
 
@@ -75,7 +79,7 @@ def see(members: dict[str, list[dict]], timeout: float) -> dict:
             state = fetch_json(host, said["mesos_master"][host]["port"], "/state", timeout)
             seen.update(agents=_agents(state), tasks=_tasks(state))
             if schedulers:
-                seen.update(_see_framework(state, schedulers, host, said["mesos_master"][host]["port"], timeout))
+                seen.update(_see_framework(state, schedulers, said, host, timeout))
         except REQUEST_ERRORS as error:
             said["mesos_master"][host].update(
                 healthy=False, message=f"failed to get agents and tasks from the leading master: {error}"
@@ -102,10 +106,10 @@ def leaderless(seen: dict) -> list[str]:
 
 
 def blame_for_framework(seen: dict) -> list[tuple[str, str]]:
-    """Return component and host of the leader that must restart before Aurora gets offers again. Without a leader, that is the fault."""
-    component = {framework.REMOVED: "mesos_master", framework.INACTIVE: "aurora_scheduler"}.get(
-        seen.get("framework", ""), ""
-    )
+    """Return component and host of the leader that must restart before Aurora starts its tasks again. Without a leader, that is the fault."""
+    if seen.get("framework") not in framework.PROBLEMS:
+        return []
+    component = "mesos_master" if seen["framework"] == framework.REMOVED else "aurora_scheduler"
     answers = seen["members"].get(component, {})
     return [(component, host) for host in leading(answers) if answers[host]["healthy"]]
 
@@ -113,7 +117,7 @@ def blame_for_framework(seen: dict) -> list[tuple[str, str]]:
 def may_be_failover(seen: dict) -> bool:
     """A new master has not yet heard from the scheduler, or a new scheduler is about to register."""
     schedulers = seen["members"].get("aurora_scheduler", {})
-    return seen.get("framework") == framework.INACTIVE and bool(leading(schedulers))
+    return seen.get("framework") in (framework.INACTIVE, framework.STALE) and bool(leading(schedulers))
 
 
 def problems(seen: dict, names: list[str]) -> list[str]:

@@ -7,8 +7,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-ACTIVE, INACTIVE, REMOVED, UNKNOWN = "active", "inactive", "removed", "unknown"
+ACTIVE, STALE, INACTIVE, REMOVED, UNKNOWN = "active", "stale", "inactive", "removed", "unknown"
 PROBLEMS = {
+    STALE: "most tasks that the scheduler calls running do not exist at the leading master",
     INACTIVE: "the leading master does not list Aurora's framework as active, so no task can start",
     REMOVED: "the leading master has removed Aurora's framework and ended its tasks",
 }
@@ -54,6 +55,21 @@ def judge_framework(state: dict[str, Any], schedulers: list[dict[str, Any]], cou
     if all(framework is not present for present in state["frameworks"]):
         return REMOVED
     return ACTIVE if framework["active"] else INACTIVE
+
+
+def is_stale(
+    state: dict[str, Any], framework: dict[str, Any], claimed: int, count_running: Callable[[], float]
+) -> bool:
+    """Return whether the master lacks most of the tasks that the scheduler calls running. A few tasks can end between the two queries.
+
+    count_running: asks the master for the number of all running tasks, because its ACLs may hide some.
+    """
+    known = len(framework["tasks"]) + len(framework.get("unreachable_tasks", []))
+    # A new master does not know the tasks of agents that have not returned yet.
+    if known * 2 >= claimed or state.get("recovered_slaves"):
+        return False
+    shown = sum(task["state"] == "TASK_RUNNING" for one in state["frameworks"] for task in one["tasks"])
+    return count_running() <= shown
 
 
 def describe_failed_launches(state: dict[str, Any], framework: dict[str, Any], now: float) -> list[str]:

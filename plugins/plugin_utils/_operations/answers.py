@@ -10,7 +10,7 @@ from typing import Any
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, DAEMONS, ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import LEADING
 from ansible_collections.aurora.cluster.plugins.module_utils._look.divergence import DIVERGED
-from ansible_collections.aurora.cluster.plugins.module_utils._look.framework import INACTIVE
+from ansible_collections.aurora.cluster.plugins.module_utils._look.framework import INACTIVE, STALE
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import members, setting
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
@@ -97,7 +97,7 @@ def list_suspect_units(variables: Mapping[str, Any], host: str) -> list[str]:
         remote = variables.get(STATE, {}).get("members", {}).get(component, {}).get(host)
         fails = any(answer and not answer["healthy"] for answer in (seen.get("answer"), remote))
         if component == "aurora_scheduler" and remote and remote["mode"] in LEADING:
-            fails = fails or variables[STATE].get("framework") == INACTIVE
+            fails = fails or variables[STATE].get("framework") in (INACTIVE, STALE)
         units += [unit for unit, daemon in seen.get("daemons", {}).items() if fails or not daemon["active"]]
     return units
 

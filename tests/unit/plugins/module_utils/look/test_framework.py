@@ -68,3 +68,14 @@ def test_only_an_executor_with_a_path_can_be_missing(tmp_path):
     (tmp_path / "link").symlink_to("gone")
     paths = (str(tmp_path / "link"), __file__, "hdfs:///executor.pex", "")
     assert [bool(executor.find_missing_executor(path)) for path in paths] == [True, False, False, False]
+
+
+@pytest.mark.parametrize(
+    ("claimed", "unreachable", "awaited", "running", "is_stale"),
+    [(4, 0, 0, 1, True), (2, 0, 0, 1, False), (4, 3, 0, 1, False), (4, 0, 1, 1, False), (4, 0, 0, 4, False)],
+    ids=["ended unnoticed", "one has just ended", "on a silent agent", "a new master", "hidden by ACLs"],
+)
+def test_the_tasks_that_the_scheduler_calls_running_must_exist(claimed, unreachable, awaited, running, is_stale):
+    aurora = {"tasks": [{"state": "TASK_RUNNING"}], "unreachable_tasks": [{}] * unreachable}
+    state = {"frameworks": [aurora], "recovered_slaves": [{}] * awaited}
+    assert framework.is_stale(state, aurora, claimed, lambda: running) == is_stale
