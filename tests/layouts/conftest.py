@@ -10,26 +10,31 @@ from layouts import pretend
 from layouts.cluster import Cluster
 
 
+def remove_all(clusters):
+    while clusters:
+        clusters.pop().remove()
+
+
 @pytest.fixture(scope="session")
-def apart():
+def clusters():
+    """The cluster of the layout whose turn it is, kept from one playbook to the next."""
     if os.geteuid() != 0:
         pytest.skip("only root can pretend machines")
     pretend.enter()
-
-
-@pytest.fixture(scope="session")
-def clusters(apart):
-    """The cluster of the layout whose turn it is, kept from one playbook to the next."""
     there: list[Cluster] = []
     yield there
-    for cluster in there:
-        cluster.remove()
+    remove_all(there)
+
+
+@pytest.fixture
+def empty_network(clusters):
+    """For a test that makes its own cluster. All clusters have the same links and addresses, so the kept one must go."""
+    remove_all(clusters)
 
 
 @pytest.fixture
 def cluster(clusters, request):
     if not clusters or clusters[0].layout is not request.param:
-        while clusters:
-            clusters.pop().remove()
+        remove_all(clusters)
         clusters.append(Cluster(request.param))
     return clusters[0]

@@ -23,17 +23,11 @@ HELP = (
 )
 
 
-def remove_all(clusters):
-    while clusters:
-        clusters.pop().remove()
-
-
 @pytest.fixture
-def full(clusters):
-    remove_all(clusters)
-    clusters.append(FullCluster(MORE))
-    yield clusters[0]
-    remove_all(clusters)
+def full(empty_network):
+    cluster = FullCluster(MORE)
+    yield cluster
+    cluster.remove()
 
 
 def count_reads(cluster, playbook, *options):
@@ -192,8 +186,7 @@ def count_in_every_playbook(agents, failures):
 
 
 @pytest.mark.operation
-def test_every_playbook(clusters):
-    remove_all(clusters)
+def test_every_playbook(empty_network):
     failures = []
     few, more = count_in_every_playbook(FEW, failures), count_in_every_playbook(MORE, failures)
     assert few

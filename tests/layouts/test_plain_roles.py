@@ -21,15 +21,13 @@ DATA = "/var/lib/zookeeper"
 
 
 @pytest.fixture
-def make_cluster(apart):
-    made = []
-
+def make_cluster(empty_network, request):
     def make(places, **more):
-        made.append(Cluster(Layout(places, **more)))
-        return made[0]
+        cluster = Cluster(Layout(places, **more))
+        request.addfinalizer(cluster.remove)
+        return cluster
 
-    yield make
-    made[0].remove()
+    return make
 
 
 def play(cluster, *options, status=0, **keywords):

@@ -14,7 +14,7 @@ SCHEDULER, CLIENT = "/usr/sbin/aurora-scheduler", "/usr/bin/aurora"
 
 
 @pytest.mark.operation
-def test_missing_programs_and_names_come_back(apart, request):
+def test_missing_programs_and_names_come_back(empty_network, request):
     cluster = Cluster(Layout("one machine"))
     request.addfinalizer(cluster.remove)
     own = cluster.home / "own.yml"
