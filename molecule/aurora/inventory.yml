@@ -21,6 +21,7 @@ all:
     zookeeper_java_options: -Xms128m -Xmx256m -XX:TieredStopAtLevel=1
     aurora_scheduler_environment: {JAVA_TOOL_OPTIONS: -XX:TieredStopAtLevel=1}
     aurora_scheduler_options:
+      reconciliation_initial_delay: "{{ first_reconciliation | default('1mins') }}" # upstream's default
       # SLA policies for small jobs without a quota.
       min_required_instances_for_sla_check: 2
       sla_aware_kill_non_prod: true

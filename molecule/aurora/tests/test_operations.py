@@ -186,7 +186,9 @@ def test_tasks_live_on_while_their_cluster_is_restored(backup, clients):
 def test_a_restore_ends_when_all_tasks_run(backup):
     before = all_running()
     CLUSTER.machine("one").check_output(f"aurora job killall --no-batching {JOB}")
-    said = play("restore", restore_from=str(backup))
+    # The restore must not wait until the scheduler notices by itself that its tasks have ended.
+    said = play("restore", restore_from=str(backup), first_reconciliation="90mins")
+    assert "90mins" in CLUSTER.machine("one").check_output("cat /etc/default/aurora-scheduler-cluster")
     assert f"All {COUNT} tasks are running." in said
     assert len(tasks()[0].keys() - before.keys()) == COUNT
 

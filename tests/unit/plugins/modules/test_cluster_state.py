@@ -12,6 +12,8 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look import ask, d
 from ansible_collections.aurora.cluster.plugins.modules import cluster_state
 
 DIFFERENT = f"{divergence.DIVERGED}: a has 9 znodes, b has 4 znodes"
+LEADER = {"a": {"mode": "leader", "healthy": True}}
+LED = {"members": {"mesos_master": LEADER, "aurora_scheduler": LEADER}, "agents": [], "tasks": []}
 
 
 @pytest.mark.parametrize(
@@ -34,12 +36,22 @@ def test_servers_that_cannot_be_compared_get_a_warning(follower, problems, warne
 
 @pytest.mark.parametrize(("verdicts", "problems"), [(["inactive", "inactive", "active"], 0), (["removed"], 1)])
 def test_a_failover_is_waited_out_even_without_a_timeout(verdicts, problems, monkeypatch, capsys):
-    leader = {"a": {"mode": "leader", "healthy": True}}
-    seen = {"members": {"mesos_master": leader, "aurora_scheduler": leader}, "agents": [], "tasks": []}
     left = iter(verdicts)
-    monkeypatch.setattr(cluster_state, "see", lambda *_: {**seen, "framework": next(left)})
+    monkeypatch.setattr(cluster_state, "see", lambda *_: {**LED, "framework": next(left)})
     monkeypatch.setattr(cluster_state, "PAUSE", 0.01)
     with patch_module_args({"members": {}}), pytest.raises(SystemExit):
         cluster_state.main()
     said = json.loads(capsys.readouterr().out)
     assert (said["framework"], len(said["problems"])) == (verdicts[-1], problems)
+
+
+@pytest.mark.parametrize(
+    ("verdict", "allow_stale", "problems"),
+    [("stale", False, 1), ("stale", True, 0), ("inactive", True, 1), ("removed", True, 1)],
+)
+def test_a_restore_may_pass_over_only_stale_tasks(verdict, allow_stale, problems, monkeypatch, capsys):
+    monkeypatch.setattr(cluster_state, "see", lambda *_: {**LED, "framework": verdict})
+    monkeypatch.setattr(cluster_state, "FAILOVER", 0)
+    with patch_module_args({"members": {}, "allow_stale": allow_stale}), pytest.raises(SystemExit):
+        cluster_state.main()
+    assert len(json.loads(capsys.readouterr().out)["problems"]) == problems
