@@ -128,6 +128,13 @@ def test_a_refusal_is_told_in_the_schedulers_words(monkeypatch):
         maintenance.Aurora(SCHEDULERS).call("drainHosts", ["a"])
 
 
+def test_an_exception_of_the_scheduler_keeps_its_message(monkeypatch):
+    reply = b'[1,"drainHosts",3,0,{"1":{"str":"Internal error processing drainHosts"},"2":{"i32":6}}]'
+    monkeypatch.setattr(maintenance, "fetch", lambda *_call, post: (200, reply))
+    with pytest.raises(maintenance.Refused, match="rejected the call: Internal error processing drainHosts"):
+        maintenance.Aurora(SCHEDULERS).call("drainHosts", ["a"])
+
+
 @pytest.mark.parametrize(("second", "passes"), [((503, b""), True), ((500, b""), False)])
 def test_nobody_leads_for_a_while_only_where_nobody_refuses(monkeypatch, second, passes):
     answers(monkeypatch, (307, b""), second)
