@@ -3,11 +3,13 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
-import time
+import subprocess
 
 import pytest
 from conftest import CLUSTER, ONE, SCHEDULERS, THREE, TWO, USER, ask
+from leaders import wait_for
 
 RULES = "nft list table inet aurora_cluster"
 
@@ -100,19 +102,29 @@ def test_a_network_that_leaves_out_the_controller_is_refused():
     assert "nor in firewall_admin_cidrs (192.0.2.0/24). Add the address to firewall_admin_cidrs." in run.words
 
 
+@contextlib.contextmanager
+def drop_new_logins(name):
+    """One session stays open, and lifts the block when its input ends."""
+    block = (
+        "add table inet block; add chain inet block input { type filter hook input priority 0; }; "
+        "add rule inet block input tcp dport 22 ct state new drop"
+    )
+    script = f"nft '{block}' && echo blocked && cat; nft delete table inet block"
+    ssh = ["ssh", "-F", CLUSTER.state / "ssh_config", name, script]
+    with subprocess.Popen(ssh, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as session:
+        assert "blocked\n" in session.stdout
+        yield
+    assert session.returncode == 0
+
+
 @pytest.mark.operation
 def test_a_machine_that_does_not_see_the_controller_come_in_goes_back_to_its_former_rules():
     assert CLUSTER.play("aurora.cluster.firewall").status == 0  # whose connection is there for the next run
     machine = CLUSTER.machine(TWO)
     before = machine.check_output(RULES)
-    block = "add table inet block; add chain inet block input { type filter hook input priority 0; }"
-    machine.check_output(
-        "systemd-run --on-active=90 --timer-property=AccuracySec=1s nft delete table inet block && "
-        f"nft '{block}; add rule inet block input tcp dport 22 ct state new drop'"
-    )
-    started = time.monotonic()
     wanted = {"firewall_public_ports": [31998], "firewall_undo_after": 20}
-    run = CLUSTER.play("aurora.cluster.firewall", "--limit", TWO, variables=wanted)
+    with drop_new_logins(TWO):
+        run = CLUSTER.play("aurora.cluster.firewall", "--limit", TWO, variables=wanted)
     assert run.status != 0, run.said
-    time.sleep(max(0, 95 - (time.monotonic() - started)))
-    assert machine.check_output(RULES) == before
+    assert "Reconnect with the new rules" in run.said.rpartition("TASK [")[2], run.said
+    wait_for("the former rules", lambda: machine.check_output(RULES) == before)
