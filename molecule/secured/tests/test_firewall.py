@@ -127,4 +127,4 @@ def test_a_machine_that_does_not_see_the_controller_come_in_goes_back_to_its_for
         run = CLUSTER.play("aurora.cluster.firewall", "--limit", TWO, variables=wanted)
     assert run.status != 0, run.said
     assert "Reconnect with the new rules" in run.said.rpartition("TASK [")[2], run.said
-    wait_for("the former rules", lambda: machine.check_output(RULES) == before)
+    wait_for("the former rules", lambda: machine.check_output(RULES) == before, seconds=30)
