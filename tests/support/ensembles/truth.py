@@ -133,7 +133,7 @@ def list_worlds(component, size, sample=0, every_order=False, wrong_clock=False)
     )
     if sample:
         chance = random.Random(size)
-        groups = [chance.choices(kinds + ["runs", "emptied"] * 3, k=size) for _ in range(sample)]
+        groups = [chance.choices(kinds + ["runs", "emptied"] * 3, k=size) for _draw in range(sample)]
     return dict(world for names in groups for world in _make_worlds(component, names, wrong_clock))
 
 
