@@ -219,7 +219,8 @@ def compare_secrets(
     known, store = Witnesses(hostvars, groups, asked), Secrets(source["directory"], source["given"])
     try:
         if source["replacing"]:
-            problem = _compare_retired(store, known)
+            # This reads all machines, so only the checks that run once do it: in preflight, and before the lock.
+            problem = "" if only_for else _compare_retired(store, known)
         else:
             problem = _compare_cluster(store, known, source["level"], only_for)
         return problem or _compare_teams(store, known, only_for, own)

@@ -123,6 +123,13 @@ def test_the_check_of_one_agent_reads_only_itself_and_the_witnesses(store, diffe
     assert f"deployed on {differing}: " in compare_secrets(hostvars, groups, describe(store), only_for="agent7")
 
 
+def test_during_a_rotation_one_agent_does_not_read_all_machines(store):
+    agents = [f"agent{number}" for number in range(10)]
+    groups = {"mesos_slave": agents, "aurora_cluster": agents}
+    hostvars = {f"agent{number}": answer() for number in (0, 1, 2, 7)}  # reading another agent raises KeyError
+    assert compare_secrets(hostvars, groups, describe(store, replacing=True), only_for="agent7") == ""
+
+
 def test_rotate_refuses_a_whole_set_once_no_member_has_it(store):
     def compare(mark, **more):
         hostvars = {"zk1": answer(zookeeper=OTHER), "zk2": answer(zookeeper=mark), "agent": answer()}
