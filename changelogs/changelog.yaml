@@ -859,3 +859,210 @@ releases:
           name: password
           namespace: null
     release_date: '2026-12-31'
+  1.3.0:
+    changes:
+      bugfixes:
+        - A drain of several agents no longer stops all healthy instances of a route
+          together. The agents of such a batch are drained in turn, and the plan says
+          so. This applies to ``update_machines``, ``reconfigure``, ``secure``, ``drain``,
+          ``remove`` and the role ``mesos_slave``.
+        - A drain shows the message of an internal error of the scheduler, in place
+          of "no reason given".
+        - A file in the user's ``tasks`` directory, such as ``main.yml`` or ``drain.yml``,
+          no longer runs in place of a role's own file.
+        - A new encrypted secret gets the password and the vault id of the other files,
+          also if these are only passwords of jobs.
+        - A password that ``aurora.cluster.password`` generated for a missing file
+          replaces a deployed secret or login only if ``aurora_cluster_replace_passwords``
+          names it.
+        - A role refuses the keyword ``check_mode`` if it differs from ``--check``.
+          With ``check_mode`` set to true, a role created its user.
+        - Clients - ``aurora-admin query -l`` prints the control characters of the
+          format unchanged again.
+        - Clients - if a failed migration stops an update, the message names ``aurora
+          job revert``.
+        - Executor - a download of ``Unpack`` no longer uses up the grace period of
+          the health check.
+        - Executor - a line of output takes about as much processor time as in 1.1.0
+          again.
+        - Executor - a writer that shuts down no longer blocks on a full pipe, as
+          in ``producer | while read``.
+        - Executor - at a stop, the readers of a pipeline get SIGTERM before their
+          input ends. Before, a stopped ``dump | gzip | upload`` could replace a good
+          backup with half of one. This includes a reader with a Unix socket as its
+          standard input, such as a child of Node.js.
+        - Executor - if the agent enforces the disk quota, logs leave room for the
+          task's directories, which Mesos counts too.
+        - Executor - logs without a ``RotatePolicy`` stay untouched while the task
+          fits its ``disk``, unless Mesos enforces the quota. The first trim keeps
+          about the newest half. Before, a task that read its own log could miss most
+          of it.
+        - Package ``mesos`` - a master or an upstream scheduler also exits if its
+          replicated log cannot delete old entries, for example on a full disk. Before,
+          the member went on, and lost all later entries at its next start.
+        - Package ``mesos`` - a master with ``quiet`` or ``logging_level=ERROR`` also
+          exits if its replicated log cannot write. Such a master now logs warnings.
+        - Playbook ``status`` - it says if tasks still run on an agent whose drain
+          has not finished.
+        - Playbooks and roles no longer restart a member that has the last copy of
+          its data in memory.
+        - The playbook ``update_machines`` refuses to reboot an agent whose tasks
+          still run because an operator's drain has not finished.
+        - ZooKeeper's entry point ``configure`` inspects the other servers before
+          it lets an empty server vote. Two empty servers could erase the data of
+          the third.
+        - cloudstack_instances - ``state=absent`` also destroys a machine that a killed
+          run left without tags, if the machine never ran.
+        - cloudstack_instances - a failed start no longer uses up a disk of the account's
+          limit. The machine stays stopped, and the next run starts it. If the machine
+          never ran, it gets the configured offering first.
+        - cloudstack_instances - with ``port_forward``, a new cluster uses the source
+          NAT address of the destroyed one, and acquires no second address.
+        - cloudstack_instances, cloudstack inventory - a domain administrator can
+          name a project without being a member.
+        - cluster_monitoring - ``DaemonDoesNotAnswer`` keeps firing for a daemon in
+          a crash loop. The alert ends after 1 to 2 minutes without a failure.
+        - firewall - a run that outlasts ``firewall_undo_after`` names this variable
+          and the remedy. It failed with only a message of systemd.
+        - firewall - in a slow run, a machine could load new rules after its rollback
+          had passed. Rules that locked the controller out then stayed.
+        - hosts_absent - it keeps the firewall if ``hosts_block`` names another block
+          than the cluster's.
+        - instances_cloudstack, instances_exoscale - the old host key of an address
+          is also removed if the new machine fails to start.
+        - mesos_slave - a hand edit of resources, attributes, hostname or port is
+          undone if the agent cannot start with it. The plan refused this repair.
+        - plan - the owner of a daemon's data is also checked while a crashing unit
+          is briefly active.
+        - plan, status - the plan shows a hosts file without the cluster's block,
+          also if cloud-init writes the file.
+        - restore - prefer a survivor whose log has no holes.
+        - site - restart members that hang before anything waits for their quorum,
+          and start the other ZooKeeper servers beside one with a gap.
+        - site - with ``--limit``, do not start a ZooKeeper server that may have another
+          history than the servers outside the run.
+        - status - a refusal of ``site`` is printed in its own words, and no longer
+          replaces the advice for other faults.
+        - status - a wrong clock, a limit that is too low and a busy member no longer
+          count as lost state. The printed ``restore`` could overwrite a healthy quorum.
+        - status - the result is also shown if no machine can run a module, as with
+          full disks.
+        - status, verify, site - a cluster is no longer called healthy if the master
+          has removed Aurora's framework, if an agent lacks the executor, or if an
+          agent's work directory is mounted ``noexec``.
+        - zookeeper role - do not start a server whose logs have a gap. The same holds
+          for the entry points, ``restore`` and ``update_machines``.
+      minor_changes:
+        - A role checks its machine as preflight does. Where its daemon already serves,
+          a problem is only a warning.
+        - A role's first task names its component. Without changes, a role shows its
+          plan and verifies the members, with few skipped tasks.
+        - Job files - ``Unpack(URL, file="NAME")`` delivers a jar, a pex or a binary
+          as one executable file.
+        - Job files - ``Unpack`` names the hidden files that it leaves out, and ``hidden=[...]``
+          packs them. ``aurora_job`` has the option ``hidden`` too.
+        - Job files - without a repository, ``Unpack`` warns of packed files that
+          a ``.gitignore`` above the directory names.
+        - Makefile - ``make test`` runs only the quick tests. ``make plays`` runs
+          the slower tests that need no root, and ``make test-all`` still runs all
+          of them.
+        - Playbook ``jobs`` - the plan says that a one-off job will run because the
+          scheduler has no record that it has finished.
+        - The sample inventories of both clouds keep cloud-init from erasing the names
+          in ``/etc/hosts``.
+        - audit - it lists the scheduler's unencrypted port as a remark. The production
+          inventory sets ``aurora_scheduler_tls_port``.
+        - backup - ``backup_pause_timeout`` sets how long a leader may pause for the
+          copy. The default is still 5 seconds.
+        - cloudstack inventory - warns if ``owner`` is not set while ``aurora_cluster_provider``
+          is ``cloudstack``.
+        - cloudstack_instances - the error about a name that a destroyed machine blocks
+          shows the command that frees the name.
+        - cloudstack_instances, exoscale_instances - ``new`` returns the new machines,
+          also those that failed to start.
+        - cluster_monitoring - the alert ``AuroraFrameworkInactive`` asks the leading
+          master about Aurora's framework.
+        - documentation - ``docs/tested.md`` says what has run for real, against a
+          stand-in, or never.
+        - documentation - the roles' tables show each computed default, or the variables
+          that it is made of.
+        - machine_info - the option ``units`` returns the states of systemd units.
+          So ``status``, ``backup``, ``collect`` and ``drill`` need one task less.
+        - site, plan, status - the comparison of the firewalls takes less of the controller's
+          time.
+        - site, roles - a daemon that listens on loopback because of a rewritten hosts
+          file is restarted after the file is repaired.
+        - site, roles - a missing program of a package that the collection installed
+          is put back, in the installed version.
+        - status - preflight's checks and the plan give the cause of a failing daemon.
+          An unknown cause is called unknown, with the daemon's last lines and restarts.
+        - status - print ``restore`` without the confirmation. That run shows which
+          state would replace which, and the holes of the source.
+        - status - the first lines warn of a route without a healthy instance, and
+          of an agent on which launches keep failing.
+        - status - with ``status_check_backup=true``, the playbook fails if the nightly
+          backup has failed, is overdue or is stopped.
+      release_summary: 'Upgrade from 1.2.0, because it has these faults:
+
+
+        - A stopped pipeline such as ``dump | gzip | upload`` could replace a good
+        backup with half of one.
+
+        - A task''s logs were trimmed although the task fit its ``disk``. A task that
+        read its own log could miss most of it.
+
+        - After a wrong clock, ``status`` could print a confirmed ``restore`` that
+        overwrote a healthy quorum with old data.
+
+        - A changed setting could restart a ZooKeeper server that had the last copy
+        of its data in memory.
+
+        - The role ``zookeeper`` could start a server with a gap in its logs. Its
+        entry point ``configure`` could let two empty servers erase the data of the
+        third.
+
+        - A master or an upstream scheduler that could not delete old entries of its
+        log lost all later entries at its next start.
+
+        - A drain of several agents, as in ``update_machines``, could stop all instances
+        of a service together.
+
+        - A controller with an older copy of the secrets could replace a job''s password,
+        and ``rotate`` could bring back retired passwords.
+
+        - ``--diff`` could show a secret that the run removed.
+
+        - ``status`` could report a cluster as healthy although no task could start.
+
+        - On CloudStack, each failed start of a new machine used up a disk of the
+        account''s limit.
+
+
+        ``docs/porting.md`` has the steps from 1.2. Running tasks keep their old executor,
+        so the first two faults stay until their jobs restart.
+
+        '
+      security_fixes:
+        - With ``--diff``, a run no longer shows the last secret of a file when it
+          removes that secret.
+        - rotate - it refuses a set of passwords that an earlier rotation has retired.
+    fragments:
+      - clouds.yml
+      - crash-loop-alert.yml
+      - drain-in-turn.yml
+      - executor-keeps-data.yml
+      - failed-deletion.yml
+      - firewall-comparison.yml
+      - firewall-rollback.yml
+      - healthy.yml
+      - plain-roles.yml
+      - quick-tests-and-pages.yml
+      - quota-and-quiet.yml
+      - repairs.yml
+      - safety-rules.yml
+      - secrets.yml
+      - status-check-backup.yml
+      - summary.yml
+      - unit-states.yml
+      - unpack.yml
+    release_date: '2027-01-02'
