@@ -2,8 +2,10 @@
 """What the takeover asks on machines, through their Python. Each answer is JSON.
 
 fill ZOOKEEPER             put some data of a user into ZooKeeper
+empty ZOOKEEPER            delete that data
 cluster MASTER SCHEME      znodes, agents, frameworks and tasks, asked on a machine that has Aurora's clients
 machine                    lines of the hosts file, and processes of tasks that write the time each second
+starts                     the id of the last start of each running daemon of the cluster
 status URL                 the status of a request without a login
 fetch URL                  the JSON at an address
 installed                  packages, units and drop-ins of the cluster's components
@@ -48,6 +50,11 @@ def fill(host: str) -> dict[str, object]:
     for number in range(25):
         client.create(f"{OWN}/{number}", b"%d " % number * 5000, makepath=True)
     client.create(f"{OWN}/secret", b"example", acl=[make_digest_acl(*LOGIN[1].split(":"), all=True)])
+    return {}
+
+
+def empty(host: str) -> dict[str, object]:
+    zookeeper(host).delete(OWN, recursive=True)
     return {}
 
 
@@ -137,6 +144,14 @@ def machine() -> dict[str, object]:
     }
 
 
+def list_starts() -> dict[str, str]:
+    running = ["systemctl", "list-units", "--type=service", "--state=running", "--plain", "--no-legend"]
+    units = [line.split()[0] for line in subprocess.check_output(running, text=True).splitlines()]
+    show = ["systemctl", "show", "--value", "--property=InvocationID"]
+    ours = [unit for unit in units if OURS.match(unit) or unit.startswith("prometheus")]
+    return {unit: subprocess.check_output([*show, unit], text=True).strip() for unit in ours}
+
+
 def list_installed() -> dict[str, object]:
     query = ["dpkg-query", "--show", "--showformat=${Package} ${db:Status-Status}\\n"]
     packages = dict(line.split() for line in subprocess.check_output(query, text=True).splitlines())
@@ -151,5 +166,5 @@ def list_installed() -> dict[str, object]:
 if __name__ == "__main__":
     answers: dict[str, Callable[..., object]]
     answers = {"fill": fill, "cluster": cluster, "machine": machine, "installed": list_installed}
-    answers |= {"status": find_status, "fetch": fetch}
+    answers |= {"status": find_status, "fetch": fetch, "empty": empty, "starts": list_starts}
     print(json.dumps(answers[sys.argv[1]](*sys.argv[2:])))

@@ -10,40 +10,16 @@ from pathlib import Path
 from typing import Any, ClassVar
 from urllib.parse import urlencode
 
-from taking_over.commands import MACHINES_DIRECTORY, PATIENCE, Failed, Operator, ask, run_on, wait_until_right
+from taking_over.commands import MACHINES_DIRECTORY, PATIENCE, Failed, ask, run_on, wait_until_right
+from taking_over.feature import Feature
 from taking_over.holdings import JOB_FILE
 from taking_over.inventory import MASTER, TOOLS
 from taking_over.load import Page
+from taking_over.machines import CloudInit, DataDisk
+from taking_over.pipeline import Pipeline
 
 WEB, SHOP = "web.example.org", "shop.example.org"
-
-
-class Feature:
-    title: ClassVar[str]
-    since: ClassVar[str]  # a file that the releases with this feature have
-    variables: ClassVar[dict[str, Any]] = {}
-    groups: ClassVar[dict[str, list[str]]] = {}
-
-    def __init__(self, operator: Operator) -> None:
-        self.operator = operator
-
-    def switch_on(self) -> None:
-        """Do what is left after `site` of the earlier release."""
-
-    def look(self) -> dict[str, Any]:
-        """Return what must stay as it is."""
-        return {}
-
-    def list_pages(self) -> list[Page]:
-        """Return what must answer each request during the upgrade."""
-        return []
-
-    def check(self) -> None:
-        """Fail unless the feature works."""
-        raise NotImplementedError
-
-    def switch_off(self) -> None:
-        """Remove what `reset` does not."""
+LOST_JOB = "example/www-data/prod/beating"
 
 
 def run_as(user: str, command: str, given: str = "") -> str:
@@ -74,6 +50,19 @@ class Tls(Feature):
         run_as("bob", f"aurora update start example/www-data/prod/beating {JOB_FILE}")
         if (status := ask(TOOLS, "status", f"https://{MASTER}:5050/state")) != 401:
             raise Failed(f"the master answers a request without a login with status {status}")
+
+
+class Proxy(Feature):
+    """The feature Tls sets the port."""
+
+    title, since = "the scheduler's proxy", "roles/aurora_scheduler/templates/aurora-proxy.conf.j2"
+
+    def switch_on(self) -> None:
+        self.check()
+
+    def check(self) -> None:
+        if (status := ask(TOOLS, "status", f"https://{MASTER}:8443/leaderhealth")) != 200:
+            raise Failed(f"the proxy answers with status {status}")
 
 
 class Monitoring(Feature):
@@ -158,6 +147,25 @@ class NightlyBackup(Feature):
         if len(self.list_backups() - before) != 1:
             raise Failed(f"the command of {self.unit}.service made no backup, see {self.operator.log}")
 
+    def check_outage(self) -> None:
+        """Lose a job and the user's znodes, and get them back from the backup of the earlier release."""
+
+        def list_stored() -> dict[str, Any]:
+            znodes = ask(TOOLS, "cluster", MASTER, "https")["znodes"]
+            own = {path: content for path, content in znodes.items() if content}
+            return own | {LOST_JOB: LOST_JOB in run_on(TOOLS, "aurora job list example").split()}
+
+        stored = list_stored()
+        run_on(TOOLS, f"aurora job killall --no-batching {LOST_JOB}")
+        ask(TOOLS, "empty", MASTER)
+        if (left := list_stored()) != {LOST_JOB: False}:
+            raise Failed(f"a restore would prove nothing, because the cluster still has {sorted(left)}")
+        oldest = str(min(self.list_backups()))
+        self.operator.play("restore", restore_from=oldest, restore_over_tasks=True, aurora_cluster_confirm="example")
+        restored = list_stored()
+        if missing := [name for name, content in stored.items() if not content or restored.get(name) != content]:
+            raise Failed(f"the restore of {oldest} did not bring back {missing}")
+
     def switch_off(self) -> None:
         self.schedule("never")
 
@@ -216,4 +224,4 @@ class Team(Feature):
             raise Failed(f"ann cannot kill a job of another role, but not because of her login: {said}")
 
 
-FEATURES = (Tls, Route, Team, NightlyBackup, Monitoring)
+FEATURES = (DataDisk, CloudInit, Tls, Proxy, Route, Team, Pipeline, NightlyBackup, Monitoring)

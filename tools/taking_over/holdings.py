@@ -23,6 +23,7 @@ jobs = [
 ]
 """
 JOB_FILE = "/srv/jobs.aurora"
+OWN_NAME = "192.0.2.77 printer"  # the user's line in each hosts file
 STATES = {"beating": "RUNNING", "done": "FINISHED", "waiting": "PENDING"}
 BEATING = 3  # instances
 Seen = dict[str, dict[str, Any]]
@@ -63,7 +64,7 @@ def fill_cluster(operator: Operator) -> None:
 
     ask(TOOLS, "fill", MASTER)
     for machine in MACHINES:
-        run_on(machine, "echo 192.0.2.77 printer >>/etc/hosts")
+        run_on(machine, f"echo {OWN_NAME} >>/etc/hosts")
     run_on(TOOLS, f"cat >{JOB_FILE}", given=f"BEATING = {BEATING}\n{JOBS}")
     for name in STATES:
         run_on(TOOLS, "aurora", "job", "create", f"example/www-data/prod/{name}", JOB_FILE)

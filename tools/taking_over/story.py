@@ -8,8 +8,9 @@ import re
 import shutil
 import time
 
-from taking_over import holdings, inventory
+from taking_over import holdings, inventory, restarts
 from taking_over.commands import CLUSTER, MACHINES_DIRECTORY, Failed, Operator, ask, run_on, wait_until_right
+from taking_over.feature import Feature
 from taking_over.features import FEATURES
 from taking_over.load import send_requests
 from taking_over.releases import ROOT, ask_git, has_file, list_own_playbooks, read_upgrade
@@ -57,7 +58,10 @@ class Takeover:
             operator.run("python3", "-B", str(build), str(built))
         shutil.copytree(built, operator.packages)
         self.write_inventory(with_other_roles=not ask_git("rev-parse", self.commit).startswith(REFUSES_OTHER_ROLES))
-        for playbook in ("provision", "site", "hello_world"):
+        operator.play("provision")
+        for feature in self.features:
+            feature.prepare()
+        for playbook in ("site", "hello_world"):
             operator.play(playbook)
         holdings.fill_cluster(operator)
         self.tell(f"{self.commit} runs")
@@ -75,8 +79,13 @@ class Takeover:
             shutil.copy2(package, operator.packages)
         values = {"INVENTORY": str(operator.inventory), "SOURCE": str(operator.build_archive(self.present))}
         commands = read_upgrade(ask_git("show", f"{self.present}:docs/porting.md"), values)
-        said = "".join(operator.run(*command) for command in commands)
-        return [f"the plan calls a running component new: {row}" for row in list_new_rows(said)]
+        starts = restarts.list_starts()
+        said = {command[-1]: operator.run(*command) for command in commands}
+        restarted = restarts.list_restarted(starts, restarts.list_starts())
+        self.tell("restarted: " + ", ".join(f"{unit} on {machine}" for machine, unit in restarted))
+        problems = restarts.list_unplanned(said["aurora.cluster.plan"], restarted)
+        new_rows = list_new_rows("".join(said.values()))
+        return problems + [f"the plan calls a running component new: {row}" for row in new_rows]
 
     def upgrade(self) -> None:
         before = json.loads(self.record.read_text(encoding="utf-8"))
@@ -105,6 +114,12 @@ class Takeover:
         if pages:
             self.tell(f"all {len(load.answered)} requests were answered")
         self.operator.play("status")
+
+    def cause_outages(self) -> None:
+        for feature in self.features:
+            if type(feature).check_outage is not Feature.check_outage:
+                feature.check_outage()
+                self.tell(f"works in an outage: {feature.title}")
 
     def check_reset(self) -> None:
         """Fail unless `reset` takes the earlier release's work for the collection's own, and nothing else."""
@@ -137,6 +152,8 @@ class Takeover:
             self.tell("a playbook of that release's users deployed the machines again, and removed them")
 
     def clean_up(self) -> None:
+        for feature in self.features:
+            feature.clean_up()
         if MACHINES_DIRECTORY.exists():
             self.operator.play("destroy")
         shutil.rmtree(self.operator.place, ignore_errors=True)
@@ -154,6 +171,7 @@ def take_over(commit: str, present: str, keep: bool) -> None:
         if not resumes:
             takeover.deploy_release()
         takeover.upgrade()
+        takeover.cause_outages()
         takeover.wind_up()
         passed = True
     finally:

@@ -104,3 +104,31 @@ def test_only_rows_of_a_plan_are_new_components(load):
     rows = ["mesos_slave  master, tools  new", "zookeeper    master         new"]
     others = ["TASK [Prepare the first start of a new ensemble] ***", "7 members: 7 new.", "devtools  tools  same"]
     assert load("taking_over.story").list_new_rows("\n".join(others + rows)) == rows
+
+
+def test_a_restart_needs_a_row_of_its_own_member(load):
+    restarts = load("taking_over.restarts")
+    units = [
+        "aurora-proxy.service",
+        "cluster-balancer.service",
+        "thermos.service",
+        "zookeeper.service",
+        "mesos-x.service",
+    ]
+    before = {(machine, unit): "1" for machine in ("master", "tools") for unit in units}
+    after = before | {("master", unit): "2" for unit in units}
+    del after["tools", "thermos.service"]
+    plan = """
+        "zookeeper         master  same",
+        "mesos_slave       master  install  another version",
+        "mesos_slave       tools   repair",
+        "aurora_scheduler  master  restart  changed: aurora-proxy.conf",
+        "cluster_balancer  master  reload",
+    """
+    problems = restarts.list_unplanned(plan, restarts.list_restarted(before, after))
+    assert [problem.partition(".service")[0] for problem in problems] == [
+        "master: cluster-balancer",
+        "master: mesos-x",
+        "master: zookeeper",
+        "tools: thermos",
+    ]

@@ -1,0 +1,48 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The moments of a takeover at which a feature acts, in their order."""
+
+from __future__ import annotations
+
+from typing import Any, ClassVar
+
+from taking_over.commands import Operator
+from taking_over.load import Page
+
+SINCE_1_0 = "tests/released/1.0.0.json"
+
+
+class Feature:
+    title: ClassVar[str]
+    since: ClassVar[str]  # a file that the releases with this feature have
+    variables: ClassVar[dict[str, Any]] = {}
+    groups: ClassVar[dict[str, list[str]]] = {}
+
+    def __init__(self, operator: Operator) -> None:
+        self.operator = operator
+
+    def prepare(self) -> None:
+        """Change the new machines, before `site` of the earlier release."""
+
+    def switch_on(self) -> None:
+        """Do what is left after `site` of the earlier release."""
+
+    def look(self) -> dict[str, Any]:
+        """Return what must stay as it is."""
+        return {}
+
+    def list_pages(self) -> list[Page]:
+        """Return what must answer each request during the upgrade."""
+        return []
+
+    def check(self) -> None:
+        """Fail unless the feature works."""
+        raise NotImplementedError
+
+    def check_outage(self) -> None:
+        """Fail unless the feature survives or repairs an outage. No requests are sent meanwhile."""
+
+    def switch_off(self) -> None:
+        """Remove what `reset` does not."""
+
+    def clean_up(self) -> None:
+        """Remove what `destroy` does not. This also follows a failure at any moment."""
