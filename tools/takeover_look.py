@@ -90,8 +90,8 @@ def tasks() -> Iterator[tuple[str, str]]:
             yield assigned["taskId"], f"{task['status']} on {assigned.get('slaveHost') or 'no host'}"
 
 
-def fetch(url: str, logged_in: bool = True) -> Any:
-    """Return the JSON at an address. With TLS, the login is the operator's, which root has for the schedulers."""
+def read_page(url: str, logged_in: bool) -> bytes:
+    """Return the page at an address. With TLS, the login is the operator's, which root has for the schedulers."""
     request, context = urllib.request.Request(url), None
     if url.startswith("https:"):
         context = ssl.create_default_context(cafile=AUTHORITY)
@@ -99,12 +99,16 @@ def fetch(url: str, logged_in: bool = True) -> Any:
             login, _account, password = next(iter(netrc.netrc().hosts.values()))
             request.add_header("Authorization", "Basic " + base64.b64encode(f"{login}:{password}".encode()).decode())
     with urllib.request.urlopen(request, timeout=60, context=context) as said:
-        return json.load(said)
+        return said.read()
+
+
+def fetch(url: str) -> Any:
+    return json.loads(read_page(url, logged_in=True))
 
 
 def find_status(url: str) -> int:
     try:
-        fetch(url, logged_in=False)
+        read_page(url, logged_in=False)
     except urllib.error.HTTPError as error:
         return error.code
     return 200
