@@ -16,6 +16,7 @@ import socket
 import subprocess
 import sys
 import time
+import warnings
 from collections.abc import Callable
 from pathlib import Path
 
@@ -195,10 +196,26 @@ def read_boot_id() -> str:
     return shell("cat /proc/sys/kernel/random/boot_id")
 
 
+def reset_after_emulation_fault() -> None:
+    """Without KVM, a processor can still see a breakpoint that the kernel has removed from its own code. The kernel then panics."""
+    console = DIRECTORY / "console.log"
+    last_boot = console.read_bytes().rpartition(b"Linux version")[2].rstrip()
+    if b"Oops: int3" in last_boot and last_boot.endswith(b"Fatal exception in interrupt ]---"):
+        with console.open("a") as stream:  # the next boot is silent at first, and must not be reset again
+            stream.write("\nThe test resets the machine.\n")
+        warnings.warn("QEMU's emulation made the kernel panic, so the machine is reset", stacklevel=1)
+        tell_qemu("system_reset")
+
+
 def wait_for_boot(former_id: str = "none") -> None:
     # cloud-init writes this file at the end of each boot.
     script = f"test -e /run/cloud-init/result.json; test $(cat /proc/sys/kernel/random/boot_id) != {former_id}"
-    wait_until("the machine has booted", lambda: try_shell(script).returncode == 0, pause=20)
+
+    def has_booted() -> bool:
+        reset_after_emulation_fault()
+        return try_shell(script).returncode == 0
+
+    wait_until("the machine has booted", has_booted, pause=20)
 
 
 def resume() -> None:
