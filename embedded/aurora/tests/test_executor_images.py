@@ -91,11 +91,12 @@ def test_volume_that_the_role_cannot_read_fails_the_task(agent, execute, shelf, 
 
 
 def test_health_is_asked_inside(agent, execute, shelf):
-    check = checks(timeout=10, shell=shell("cat /etc/release >seen && >over"))
+    check = checks(timeout=10, shell=shell("cat /etc/release >>seen"))
     program = execute({"name": "p", "cmdline": WAIT}, flags=shelf, container=image(), health_check_config=check)
+    until("the check has passed", lambda: "TASK_RUNNING" in agent.states())
+    (program.sandbox / "over").touch()
     ended(agent, program)
-    assert "TASK_RUNNING" in agent.states()
-    assert (program.sandbox / "seen").read_text() == "small\n"
+    assert set((program.sandbox / "seen").read_text().splitlines()) == {"small"}
 
 
 def test_links_of_an_image_lead_into_the_image(agent, execute, shelf, open_path):
