@@ -17,6 +17,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look.scheduler_pro
 from ansible_collections.aurora.cluster.plugins.module_utils._stored.history import History
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import resize
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.histories import find_doubts, list_begun_anew
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.mounts import get_mounts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.turns import is_healthy
 
 Looks = dict[str, dict[str, Any]]  # host -> what component_facts has seen of one component
@@ -159,6 +160,8 @@ def list_holders(component: str, looks: Looks, group: list[str]) -> list[str]:
 
 def note_unreadable(seen: Mapping[str, Any]) -> dict[str, Any]:
     """Return a look as it would be if the daemon had already said then that it cannot read its state (_stored/damage.py)."""
+    if get_mounts(seen).refusal:  # the state on an absent disk may be whole
+        return dict(seen)
     history = get_history(seen)
     history.damaged = history.damaged or seen["directories"][0]
     return {**seen, "history": vars(history)}

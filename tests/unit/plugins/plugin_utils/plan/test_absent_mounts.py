@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import MARK, name_command
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.causes import OUTAGE, judge_losses
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.mounts import find_mount_faults
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import orders, states, table, unplanned
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.recovery_terms import Request
@@ -78,3 +79,11 @@ def test_the_status_names_each_mount_once():
         ("a", "/data is not mounted, so zookeeper, mesos_slave cannot start"),
         ("b", "the record of the data disks is empty or unreadable, so mesos_slave cannot start"),
     ]
+
+
+@pytest.mark.parametrize("is_mounted", [True, False])
+def test_an_error_in_the_log_proves_no_loss_while_the_disk_is_absent(is_mounted):
+    seen = member("mesos_master", unit_active=False) if is_mounted else wait_for_disk("mesos_master")
+    hostvars = {"a": {OUTAGE: {"errors": {"mesos-master.service": {"unreadable": True}}}}}
+    looks = {"zookeeper": {}, "mesos_master": {"a": seen}, "aurora_scheduler": {}}
+    assert bool(judge_losses(hostvars, {"mesos_master": ["a"]}, looks)) == is_mounted
