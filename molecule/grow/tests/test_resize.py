@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import pytest
 from conftest import CLUSTER, HERE, NAMES, agents, task, znode
+from leaders import Daemons, wait_for
 
 pytestmark = pytest.mark.operation
 
@@ -48,6 +49,31 @@ def test_one_of_each_becomes_three(before):
     assert members(*NAMES) == [NAMES] * 3
     assert held() == before
     assert play("site.yml", *GROWN) == {}
+
+
+def read_metrics(name: str) -> dict:
+    try:
+        return CLUSTER.get(name, 5050, "/metrics/snapshot")
+    except OSError:
+        return {}
+
+
+def test_a_turn_waits_for_a_leader_whose_question_to_the_registry_was_lost(before):
+    """A new leader asks the listed replicas only once. A busy leader may still list the master that has just ended."""
+    state = Daemons(CLUSTER, "master").read_state()
+    [old] = [name for name in NAMES if read_metrics(name).get("master/elected")]
+    new, deaf = (name for name in NAMES if name != old)
+    CLUSTER.machine(deaf).check_output("systemctl restart mesos-master")  # so that it is the last candidate
+    wait_for("three replicas", lambda: all(read_metrics(name).get("registrar/log/ensemble_size") == 3 for name in NAMES))
+    CLUSTER.machine(deaf).check_output("systemctl kill --kill-who=main --signal=STOP mesos-master")
+    CLUSTER.machine(old).check_output("systemctl stop mesos-master")
+    wait_for("the new leader", lambda: read_metrics(new).get("master/elected"))
+    CLUSTER.machine(deaf).check_output("systemctl kill --kill-who=main --signal=KILL mesos-master")
+    CLUSTER.machine(old).check_output("systemctl start mesos-master")
+    assert "registrar/state_store_ms" not in read_metrics(new)
+    play(HERE / "gate.yml", *GROWN, stopping=old)
+    wait_for("the same tasks and agents", lambda: Daemons(CLUSTER, "master").read_state() == state)
+    wait_for("the scheduler's task", lambda: held() == before)
 
 
 def test_three_of_each_become_five(before):

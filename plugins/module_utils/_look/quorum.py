@@ -7,6 +7,8 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import Any
 
+from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import READS_REGISTRY
+
 
 def is_out_of_service(answer: Mapping[str, Any]) -> bool:
     """Return whether a member is known not to serve. A member that denies access, or whose name is unknown, may serve others."""
@@ -31,6 +33,12 @@ def costs_no_quorum(daemon: str, own: Mapping[str, Any], others: Collection[Mapp
         if answer.get("replicas", 0) - empty >= quorum and not leader_is_out:
             return False
     return True
+
+
+def awaits_registry(answers: Collection[Mapping[str, Any]], need: int) -> bool:
+    """Return whether enough members will be healthy as soon as the elected master has read its registry."""
+    healthy = sum(answer["healthy"] for answer in answers)
+    return healthy + 1 == need and any(answer["message"] == READS_REGISTRY for answer in answers)
 
 
 def keeps_quorum(daemon: str, own: Mapping[str, Any] | None, others: Collection[Mapping[str, Any]], need: int) -> bool:

@@ -7,6 +7,7 @@
     need: "{{ _common_check.need }}"
     restarting: "{{ _common_asked | selectattr('host', 'equalto', inventory_hostname) | first if _common_check.excuses else omit }}"
     timeout: 30 # the member before this one may still be catching up
+    registry_timeout: "{{ 'mesos_master_health_timeout' | aurora.cluster._read }}"
     expectation: >-
       {{ inventory_hostname }}: {{ _common_component }} was not changed, because {{ _common_check.need }} of the other members
       ({{ _common_check.others | join(', ') }}) must be healthy before this member can stop or join. Fix the unhealthy members, then try again.

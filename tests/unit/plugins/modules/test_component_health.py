@@ -6,6 +6,7 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
+from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import READS_REGISTRY
 from ansible_collections.aurora.cluster.plugins.modules import component_health
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import copied_agents
 
@@ -55,3 +56,31 @@ def test_the_answer_of_another_unit_is_not_taken_for_ours(monkeypatch, units, sa
     wanted = {"daemon": "zookeeper", "members": members, "need": None, "one_leader": False, "agent_id": ""}
     module = SimpleNamespace(params={**wanted, "unit": "zookeeper.service"}, run_command=lambda _words: (0, "", ""))
     assert component_health.wait(module)[1] == said
+
+
+SERVES = {"healthy": True, "mode": "follower", "message": ""}
+READS = {"healthy": False, "mode": "leader", "message": READS_REGISTRY}
+DOWN = {"healthy": False, "mode": "down", "message": "Connection refused"}
+
+
+@pytest.mark.parametrize(
+    ("phases", "other", "passes", "seconds"),
+    [
+        ({0: READS, 60: DOWN, 65: SERVES}, SERVES, True, 65),
+        ({0: READS}, SERVES, False, 120),
+        ({0: READS}, DOWN, False, 30),
+        ({0: DOWN}, SERVES, False, 30),
+    ],
+)
+def test_only_a_leader_without_its_registry_gets_more_time(monkeypatch, phases, other, passes, seconds):
+    slept = []
+
+    def ask_member(_daemon, member):
+        return other if member["host"] == "b" else phases[max(start for start in phases if start <= sum(slept))]
+
+    monkeypatch.setattr(component_health, "ask_member", ask_member)
+    monkeypatch.setattr(component_health, "time", SimpleNamespace(sleep=slept.append, monotonic=lambda: sum(slept)))
+    wanted = {"daemon": "mesos_master", "need": 2, "one_leader": False, "agent_id": "", "unit": ""}
+    params = {**wanted, "members": [{"host": "a"}, {"host": "b"}], "timeout": 30, "registry_timeout": 120}
+    _answers, lacking, waited = component_health.wait(SimpleNamespace(params=params))
+    assert (not lacking, waited) == (passes, seconds)
