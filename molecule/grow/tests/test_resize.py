@@ -64,7 +64,9 @@ def test_a_turn_waits_for_a_leader_whose_question_to_the_registry_was_lost(befor
     [old] = [name for name in NAMES if read_metrics(name).get("master/elected")]
     new, deaf = (name for name in NAMES if name != old)
     CLUSTER.machine(deaf).check_output("systemctl restart mesos-master")  # so that it is the last candidate
-    wait_for("three replicas", lambda: all(read_metrics(name).get("registrar/log/ensemble_size") == 3 for name in NAMES))
+    wait_for(
+        "three replicas", lambda: all(read_metrics(name).get("registrar/log/ensemble_size") == 3 for name in NAMES)
+    )
     CLUSTER.machine(deaf).check_output("systemctl kill --kill-who=main --signal=STOP mesos-master")
     CLUSTER.machine(old).check_output("systemctl stop mesos-master")
     wait_for("the new leader", lambda: read_metrics(new).get("master/elected"))

@@ -160,7 +160,7 @@ def list_holders(component: str, looks: Looks, group: list[str]) -> list[str]:
 
 def note_unreadable(seen: Mapping[str, Any]) -> dict[str, Any]:
     """Return a look as it would be if the daemon had already said then that it cannot read its state (_stored/damage.py)."""
-    if get_mounts(seen).refusal:  # the state on an absent disk may be whole
+    if get_mounts(seen).refusal:  # the state on an absent disk may be undamaged
         return dict(seen)
     history = get_history(seen)
     history.damaged = history.damaged or seen["directories"][0]
