@@ -68,6 +68,14 @@ def read_boots() -> set[str]:
     return {run_on(name, "cat /proc/sys/kernel/random/boot_id") for name in FIRST + SECOND}
 
 
+def read_package_versions() -> dict[str, str]:
+    """Return the installed versions as variables. A fresh checkout has no packages of an older release."""
+    mesos, aurora = (run_on("core", "dpkg-query -Wf '${Version}' %s", name) for name in ("mesos", "aurora-scheduler"))
+    versions = dict.fromkeys(("mesos_master", "mesos_slave", "aurora_scheduler_mesos"), mesos)
+    versions |= dict.fromkeys(("aurora_scheduler", "mesos_slave_executor", "devtools"), aurora)
+    return {f"{name}_package_version": version for name, version in versions.items()}
+
+
 def create_job(job: str, text: str) -> None:
     run_on("core", f"printf %%s %s >job.aurora && aurora job create {job} job.aurora", text)
 
@@ -163,7 +171,7 @@ def test_the_same_update_of_1_2_0_loses_requests(balancer, tmp_path):
     archive = subprocess.check_output(["git", "archive", RELEASE_1_2_0], cwd=ROOT)
     subprocess.run(["tar", "--extract"], input=archive, cwd=tmp_path, check=True)
     with send_requests(balancer, pause=PAUSE) as answers:
-        run = CLUSTER.play(PLAYBOOK, cwd=tmp_path, variables=REBOOT, timeout=3600)
+        run = CLUSTER.play(PLAYBOOK, cwd=tmp_path, variables=REBOOT | read_package_versions(), timeout=3600)
     assert run.status == 0, run.said
     assert "Draining agent1, agent2 takes the last healthy instance" in run.words
     assert [text for text in answers if text.startswith("failed") and ": 503 " in text]
