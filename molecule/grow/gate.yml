@@ -1,7 +1,7 @@
 ---
 # Only the check before a master's turn, so that a test can prepare the moment at which it runs.
 - name: Ask whether a master may stop
-  hosts: "{{ stopping }}"
+  hosts: "{{ stopping | default('one') }}"
   gather_facts: false
   become: true
   tasks:
