@@ -58,7 +58,8 @@ def read_metrics(name: str) -> dict:
         return {}
 
 
-def test_a_turn_waits_for_a_leader_whose_question_to_the_registry_was_lost(before):
+@pytest.mark.parametrize("playbook", [HERE / "gate.yml", HERE / "verdict.yml"], ids=["before a turn", "at the end"])
+def test_a_check_waits_for_a_leader_whose_question_to_the_registry_was_lost(before, playbook):
     """A new leader asks the listed replicas only once. A busy leader may still list the master that has just ended."""
     state = Daemons(CLUSTER, "master").read_state()
     [old] = [name for name in NAMES if read_metrics(name).get("master/elected")]
@@ -73,7 +74,7 @@ def test_a_turn_waits_for_a_leader_whose_question_to_the_registry_was_lost(befor
     CLUSTER.machine(deaf).check_output("systemctl kill --kill-who=main --signal=KILL mesos-master")
     CLUSTER.machine(old).check_output("systemctl start mesos-master")
     assert "registrar/state_store_ms" not in read_metrics(new)
-    play(HERE / "gate.yml", *GROWN, stopping=old)
+    play(playbook, *GROWN, stopping=old)
     wait_for("the same tasks and agents", lambda: Daemons(CLUSTER, "master").read_state() == state)
     wait_for("the scheduler's task", lambda: held() == before)
 

@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import json
+from types import SimpleNamespace
 
 import pytest
 from ansible.module_utils.basic import AnsibleModule
@@ -56,3 +57,33 @@ def test_a_restore_may_pass_over_only_stale_tasks(verdict, allow_stale, problems
     with patch_module_args({"members": {}, "allow_stale": allow_stale}), pytest.raises(SystemExit):
         cluster_state.main()
     assert len(json.loads(capsys.readouterr().out)["problems"]) == problems
+
+
+FOLLOWS = {"healthy": True, "mode": "follower", "message": ""}
+LEADS = FOLLOWS | {"mode": "leader"}
+READS = {"healthy": False, "mode": "leader", "message": ask.READS_REGISTRY}
+DOWN = {"healthy": False, "mode": "down", "message": "Connection refused"}
+
+
+@pytest.mark.parametrize(
+    ("phases", "other", "passes", "seconds"),
+    [
+        ({0: READS, 60: DOWN, 65: LEADS}, FOLLOWS, True, 65),
+        ({0: READS}, FOLLOWS, False, 120),
+        ({0: READS}, DOWN, False, 30),
+        ({0: LEADS}, DOWN, False, 30),
+    ],
+)
+def test_only_a_leader_without_its_registry_gets_more_time(phases, other, passes, seconds, monkeypatch, capsys):
+    slept = []
+
+    def see(_members, _timeout):
+        own = phases[max(start for start in phases if start <= sum(slept))]
+        return {"members": {"mesos_master": {"a": own, "b": other}}, "agents": [], "tasks": []}
+
+    monkeypatch.setattr(cluster_state, "see", see)
+    monkeypatch.setattr(cluster_state, "time", SimpleNamespace(sleep=slept.append, monotonic=lambda: sum(slept)))
+    with patch_module_args({"members": {}, "timeout": 30, "registry_timeout": 120}), pytest.raises(SystemExit):
+        cluster_state.main()
+    said = json.loads(capsys.readouterr().out)
+    assert (not said["problems"], said["waited"]) == (passes, seconds)
