@@ -8,6 +8,7 @@ from ansible import context
 from ansible_collections.aurora.cluster.plugins.module_utils._components import DAEMONS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.core_version import core_problem
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import load_roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.values import form_of
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component import load_templates
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.settings import truth_values
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.variables import preload
@@ -26,7 +27,7 @@ def preloaded(hosts: str) -> str:
         return hosts  # no task follows
     if core_problem():
         return hosts  # loading would fail, and preflight reports the version
-    load_roles()
+    form_of("", load_roles().forms)  # no pattern matches, so all patterns are compiled
     load_templates()
     truth_values()
     preload(DAEMONS)  # the other components are on one machine as a rule, or on none
