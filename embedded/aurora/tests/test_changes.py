@@ -53,6 +53,12 @@ def run(cluster, leaders):
     return call
 
 
+def make_first_command(cluster):
+    """An instance does not end while its file `held` exists, so that a slow client still finds the update half done."""
+    held = f"{cluster.base}/held" + "{{mesos.instance}}"
+    return f'trap "while [ -e {held} ]; do sleep 0.2; done; exit" TERM; sleep 300 & wait'
+
+
 def running(cluster, key=KEY):
     return {
         t["assignedTask"]["instanceId"]: t["assignedTask"]["taskId"]
@@ -93,13 +99,15 @@ def test_job_of_another_client_runs_and_is_updated(cluster, leaders):
 
 
 def test_update_goes_on_under_another_leader(cluster, run, leaders):
-    run("job", "create", "--wait-until=RUNNING", "--timeout=60", KEY, run.write("sleep 300"))
+    run("job", "create", "--wait-until=RUNNING", "--timeout=60", KEY, run.write(make_first_command(cluster)))
     before = running(cluster)
+    (cluster.base / "held1").touch()
     said = run("update", "start", KEY, run.write("sleep 301"))
     page = re.search(r"http://\S+", said)[0]
     assert get(page.rpartition("/update/")[0])[0] == 200
     until("one instance is over", lambda: "instances done: [0]" in run("update", "info", KEY))
     cluster.stop("leader", signal.SIGKILL)
+    (cluster.base / "held1").unlink()
     assert run("update", "wait", KEY).endswith("Current state ROLLED_FORWARD\n")  # the client finds the new leader
     assert get(f"{leaders[1]}/leaderhealth")[0] == 200
     after = running(cluster)
@@ -116,7 +124,7 @@ def test_update_to_what_does_not_run_is_rolled_back(cluster, run):
 
 def test_revert_returns_to_the_version_before(cluster, run):
     assert run("job", "revert", KEY).endswith("reverted successfully\n")
-    assert "not change instances: [0-2]" in run("job", "diff", KEY, run.write("sleep 300"))
+    assert "not change instances: [0-2]" in run("job", "diff", KEY, run.write(make_first_command(cluster)))
 
 
 def test_instances_are_added_and_killed(cluster, run):
