@@ -222,7 +222,9 @@ def test_only_what_is_ours_is_removed(run, double):
 def test_an_account_whose_role_forbids_expunging(run, double, refused):
     run(**wish("a", "b"))
     # A refusal that comes immediately spares the second machine the attempt.
-    double.cloud.faults.append(Fault("destroyVirtualMachine", times=1 if "where" in refused else 2, **refused))
+    # A job fails only under the machine's first name, because the call without expunging follows the renaming.
+    for name in [None] if "where" in refused else ["a", "b"]:
+        double.cloud.faults.append(Fault("destroyVirtualMachine", name=name, **refused))
     result = run(state="absent", **{**wish(), "machines": None})
     assert (result["failed"], result["destroyed"]) == (False, ["a", "b"])
     assert {row["state"] for row in double.cloud.rows["machine"]} == {"Destroyed"}
