@@ -8,6 +8,7 @@ minor_changes:
 bugfixes:
   - clusterd - use the makers' address ``/Debian`` on Debian. The next installation of clusterd removes the source with the former address.
   - update_machines playbook - name the key file of a source whose key has expired. The former remedy for clusterd had no effect on an installed machine.
+  - plan playbook - the row of a load balancer names each unit that restarts. The row said only ``reload``, also for the watcher and for an HAProxy that hangs.
   - devtools role - Ansible no longer warns that ``remote_tmp`` did not exist.
   - brief callback - do not break a line with a command. Pasted from a terminal, such a command ran without its last options.
   - Control characters in a daemon's log no longer reach the terminal.

@@ -70,7 +70,7 @@ MACHINE = {
 
 def member(component: str, mode: str = "follower", **changes) -> dict:
     """What component_facts returns of a member that is as it is wanted; changes with __ go into its daemon."""
-    daemon = {"active": True, "enabled": True, "words": "", "differs": {}, "unread": "", "unmasked": []}
+    daemon = {"active": True, "enabled": True, "words": "", "differs": {}, "unread": "", "unmasked": [], "hangs": ""}
     seen = {
         "problems": [],
         "packages": {"prog": "1.0-1"},

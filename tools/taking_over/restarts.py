@@ -33,11 +33,12 @@ def list_restarted(before: Starts, after: Starts) -> list[tuple[str, str]]:
 
 
 def list_unplanned(plan: str, restarted: list[tuple[str, str]]) -> list[str]:
-    """Return a problem for each restart without a row. `install` restarts a member, and `reload` does not."""
+    """Return a problem for each restart without a row. `install` restarts a member, and `reload` only the units that it names."""
     planned = set(re.findall(r"(\w+)  +(\w+)  +(?:restart|install)\b", plan))
     problems = []
     for machine, unit in restarted:
         component = next((name for prefix, name in COMPONENTS.items() if unit.startswith(prefix)), "")
-        if (component, machine) not in planned:
+        is_named = re.search(rf"{component}  +{machine}  +reload  .* {re.escape(unit)} will restart", plan)
+        if (component, machine) not in planned and not is_named:
             problems.append(f"{machine}: {unit} was restarted or stopped, and the plan did not say so")
     return problems

@@ -111,6 +111,7 @@ def test_a_restart_needs_a_row_of_its_own_member(load):
     units = [
         "aurora-proxy.service",
         "cluster-balancer.service",
+        "cluster-balancer-watcher.service",
         "thermos.service",
         "zookeeper.service",
         "mesos-x.service",
@@ -118,17 +119,20 @@ def test_a_restart_needs_a_row_of_its_own_member(load):
     before = {(machine, unit): "1" for machine in ("master", "tools") for unit in units}
     after = before | {("master", unit): "2" for unit in units}
     del after["tools", "thermos.service"]
+    after["tools", "cluster-balancer-watcher.service"] = "2"
     plan = """
         "zookeeper         master  same",
         "mesos_slave       master  install  another version",
         "mesos_slave       tools   repair",
         "aurora_scheduler  master  restart  changed: aurora-proxy.conf",
-        "cluster_balancer  master  reload",
+        "cluster_balancer  master  reload   changed: watcher.py; cluster-balancer-watcher.service will restart",
+        "cluster_balancer  tools   reload   changed: cluster-balancer-watcher.service",
     """
     problems = restarts.list_unplanned(plan, restarts.list_restarted(before, after))
     assert [problem.partition(".service")[0] for problem in problems] == [
         "master: cluster-balancer",
         "master: mesos-x",
         "master: zookeeper",
+        "tools: cluster-balancer-watcher",
         "tools: thermos",
     ]

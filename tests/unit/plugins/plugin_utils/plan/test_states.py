@@ -93,6 +93,29 @@ def test_the_table_says_that_a_balancer_reloads():
     assert table.table([row])[1:] == ["cluster_balancer  a        reload  changed: routes.map", "1 member: 1 reload."]
 
 
+@pytest.mark.parametrize(
+    ("haproxy", "watcher", "restarted"),
+    [
+        ({"differs": {"/etc/routes.map": "content"}}, {}, []),
+        ({}, {"differs": {"/lib/watcher.py": "content"}}, ["cluster-balancer-watcher.service"]),
+        ({}, {"unread": "has not read watcher.py"}, ["cluster-balancer-watcher.service"]),
+        ({}, {"differs": {"/lib/watcher.py": "mode"}}, []),
+        ({}, {"differs": {"/lib/watcher.py": "content"}, "active": False}, []),
+        ({"hangs": "does not answer"}, {}, ["cluster-balancer.service"]),
+    ],
+)
+def test_the_row_of_a_balancer_names_each_unit_that_restarts(haproxy, watcher, restarted):
+    seen = member("cluster_balancer", settings={})
+    unchanged = seen["daemons"]["cluster-balancer.service"]
+    seen["daemons"] = {
+        "cluster-balancer.service": unchanged | haproxy,
+        "cluster-balancer-watcher.service": unchanged | watcher,
+    }
+    row = states.member_row("cluster_balancer", "a", seen, True, "")
+    assert row.reason
+    assert [part.split()[0] for part in row.reason.split("; ") if part.endswith(" will restart")] == restarted
+
+
 def test_clients_have_no_daemon():
     assert rows("devtools", a=member("devtools"))["a"] == ("same", "")
     assert rows("devtools", a=member("devtools", differs={"/etc/aurora/clusters.json": "content"}))["a"][0] == "install"
