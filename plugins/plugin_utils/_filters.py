@@ -60,6 +60,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import (
     ownership,
     plan,
     questions,
+    restarts,
     unplanned,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import (
@@ -193,7 +194,7 @@ class FilterModule(Filters):
             "_removal_plan": ownership.show_removal,
             "_gate": orders.make_gate,
             "_order": orders.find_order,
-            "_units_to_renew": orders.list_units_to_renew,
+            "_units_to_renew": restarts.list_units_to_renew,
             "_service_danger": unplanned.find_service_danger,
             "_drill_dangers": drill.list_drill_dangers,
             "cluster_plan": plan.cluster_plan,

@@ -13,8 +13,8 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks im
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.last_copy import find_danger, find_danger_to_clients
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.mounts import explain_absent_mounts
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.orders import list_units_to_renew
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.recovery_terms import Groups
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.restarts import list_units_to_renew
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.turns import explain_expired
 
 

@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import ast
+import graphlib
 import re
 from pathlib import Path
 
@@ -38,6 +39,11 @@ def test_imports_only_go_down():
     up = {(name, other) for name, others in IMPORTS.items() for other in others if floor(other) > floor(name)}
     among_plugins = {(name, other) for name, others in IMPORTS.items() for other in others if floor(other) == 2}
     assert up | among_plugins == set()
+
+
+def test_files_do_not_import_in_a_circle():
+    """A circle fails only if a certain file is imported first, so other tests can miss it."""
+    assert set(graphlib.TopologicalSorter(IMPORTS).static_order()) == FILES.keys()  # a CycleError names the files
 
 
 def test_what_goes_to_machines_is_loaded_by_a_module():

@@ -10,7 +10,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils import _listening
 from ansible_collections.aurora.cluster.plugins.module_utils._look import answer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import states
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import expect_restarts
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.orders import list_units_to_renew
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.restarts import list_units_to_renew
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component_action import excuse_loopback
 from members import GROUP, UNITS, member, rows
 

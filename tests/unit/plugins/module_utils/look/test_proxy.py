@@ -14,7 +14,7 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
 from ansible_collections.aurora.cluster.plugins.module_utils._look import answer, proxy, unit
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import verdict
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.orders import list_units_to_renew
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.restarts import list_units_to_renew
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets
 
 TEMPLATE = Path(__file__).parents[5] / "roles/aurora_scheduler/templates/aurora-proxy.conf.j2"
