@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Tell which units of a member restart, for the run and for the plan's row. Pure, like the rest of the plan."""
+"""Tell which units of a member restart. The run and the plan's row both ask here. Pure, like the rest of the plan."""
 
 from __future__ import annotations
 
