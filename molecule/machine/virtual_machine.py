@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import hashlib
 import os
+import select
 import shutil
 import signal
 import socket
@@ -91,8 +92,10 @@ def find_process(name: str) -> int | None:
 
 def kill_process(name: str) -> None:
     if pid := find_process(name):
-        os.kill(pid, signal.SIGKILL)
-        wait_until(f"{name} has ended", lambda: not Path(f"/proc/{pid}/fd/0").is_symlink(), pause=0.1)
+        # /proc shows only the first thread, and the last one releases the locks. This descriptor waits for all.
+        with os.fdopen(os.pidfd_open(pid)) as process:
+            os.kill(pid, signal.SIGKILL)
+            wait_until(f"{name} has ended", lambda: select.select([process], [], [], 0)[0], pause=0.1)
 
 
 def provide_image() -> Path:
