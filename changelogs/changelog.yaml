@@ -1066,3 +1066,147 @@ releases:
       - unit-states.yml
       - unpack.yml
     release_date: '2027-01-02'
+  1.4.0:
+    changes:
+      bugfixes:
+        - A daemon no longer starts beneath a data disk that is not mounted. An agent
+          registered again on the root disk, and later came back without its tasks.
+          A run records the mounts of the data directories, and restarts no daemon
+          for that. A daemon waits for these mounts, ``status`` names an absent mount,
+          and playbooks and roles refuse to change the member. See ``docs/data-disks.md``.
+        - A power cut soon after a run no longer empties or loses backups, unpacked
+          archives, the files that packages' scripts write, the links that start the
+          daemons at boot, the backup timer, root's ``~/.netrc``, or the jobs that
+          ``replace_scheduler`` has saved.
+        - A run repairs an archive, a downloaded scheduler, an apt source and the
+          classes of the scheduler's guard that an earlier power cut has emptied.
+          ``backup`` and ``status`` name an emptied backup, and no longer count, offer
+          or prune it.
+        - Control characters in a daemon's log no longer reach the terminal.
+        - aurora_scheduler role - the proxy on ``aurora_scheduler_tls_port`` passes
+          requests to the scheduler's address. It answered with status 502 if the
+          machine's name had led elsewhere when nginx started.
+        - brief callback - do not break a line with a command. Pasted from a terminal,
+          such a command ran without its last options.
+        - clusterd - use the makers' address ``/Debian`` on Debian. The next installation
+          of clusterd removes the source with the former address.
+        - devtools role - Ansible no longer warns that ``remote_tmp`` did not exist.
+        - embedded scheduler - its backups, and the state that ``recovery-tool`` saves
+          before a restore, survive a power cut.
+        - "executor - a job that succeeds gets its output through filters such as\
+          \ ``exec > >(sed \u2026)``, also with a background program, and in a step\
+          \ before the last."
+        - executor - a stop can no longer hang on a busy agent with Debian 12.
+        - executor - a stopped ``consumer | loader`` no longer loses acknowledged
+          messages. The writer of a pipeline gets SIGTERM first, and the reader follows
+          when it has read everything. The executor no longer empties a pipe. The
+          task's status names each reader that may have lost data.
+        - executor - an instance announces itself again when somebody deletes its
+          znode. Its route stayed at 503 before.
+        - executor - an unpacked image survives a power cut. An image that an earlier
+          cut has emptied is unpacked again, and no longer stops the cleaning.
+        - firewall - a power cut soon after a run no longer leaves the machine without
+          rules.
+        - mesos_master role - the check before a master's turn waits up to ``mesos_master_health_timeout``
+          for a new leader that has not read its registry. For such a leader, the
+          last check of a run on the masters waits as long as that of ``site``. On
+          busy machines, ``resize`` stopped with an error after 30 s, although Mesos
+          recovers by itself after a minute.
+        - packages - an empty download or wheel from a power cut is replaced.
+        - plan playbook - the row of a load balancer names each unit that restarts.
+          The row said only ``reload``, also for the watcher and for an HAProxy that
+          hangs.
+        - restart - ``restart_reinit`` no longer fails if the member's data directory
+          is missing.
+        - secrets - a missing generated password of a team refuses only a run that
+          would write it, and ``plan``. ``drain``, ``undrain``, ``restart`` and ``update_machines``
+          work again without the file.
+        - secure - the plan says that all schedulers stop together, and that all masters
+          restart together if the cluster leaves the level ``none``.
+        - site - if only the certificate of ZooKeeper's leader has expired, and another
+          server does not serve, all servers restart together. The run failed each
+          time.
+        - site, verify and status playbooks - send a request through the proxy of
+          each scheduler. A proxy that cannot reach its scheduler makes the cluster
+          unhealthy, and ``site`` restarts it.
+        - status - if a firewall closes a port of an ensemble on all machines, the
+          advice names all of them. It left out one, which then stayed closed unnoticed.
+        - status - on a single machine with ``tls``, a daemon that listens only on
+          loopback is named as the cause, and the advice is ``site``.
+        - status - the advice to restore names the newest survivor also if only the
+          daemons' logs show the damage. It named the first machine of the group.
+        - status playbook - with ``--limit``, says that the cluster was checked only
+          in part, and no longer advises ``site``. The exit code is unchanged.
+        - update_machines playbook - name the key file of a source whose key has expired.
+          The former remedy for clusterd had no effect on an installed machine.
+        - update_machines, drill - they refuse to stop a member of an ensemble with
+          an expired certificate, as ``restart`` does. The ensemble could lose its
+          quorum.
+        - zookeeper - the refusal of another server ID also says what to do if the
+          inventory is right, and the file ``myid`` is wrong.
+        - zookeeper, mesos_master and devtools roles - work again if ``ansible_host``
+          is a public address behind NAT, and the names already resolve. So does the
+          role ``mesos_slave`` if its observer is off, or has its own ``ip``.
+      minor_changes:
+        - A plain ``molecule test`` in a checkout runs the part of the scenario ``default``
+          that CI runs.
+        - In a checkout, ``make long-outages`` accepts a release of the upstream scheduler,
+          such as ``AURORA=0.25.0``.
+        - In a checkout, ``make test-core`` runs the part of the tests that CI adds
+          to ``make test``.
+        - clients - ``pip install -e .`` works in a checkout.
+        - cloudstack and exoscale inventory plugins - warn of an unknown option, and
+          name the nearest option, or the equivalent of an option of ``ngine_io.cloudstack``.
+        - cluster_monitoring role - add the alert ``ConnectionTableIsFull``.
+        - cluster_status filter - is now documented, and returns ``headline``, ``symptoms``
+          and ``unchecked``. Its argument ``backups`` is optional.
+        - executor - if a task runs out of memory on an agent that keeps ``/tmp``
+          in memory, as Debian 13 does, the status says that files there count.
+        - executor - when a script succeeds, its filter now gets the end of its input
+          although a background program still writes to it. So ``exec > >(upload);
+          dump & exit 0`` uploads half a dump, and the task's status names the dump.
+          End such a script with ``wait``.
+        - hello_world playbook - copy all examples in one step.
+        - hosts - where cloud-init manages ``/etc/hosts``, the new unit ``aurora-cluster-hosts.service``
+          restores the cluster's names at each boot, before the daemons start. Such
+          a machine gets no warning about cloud-init any more, and ``update_machines``
+          does not restart its daemons after the reboot.
+        - hosts_file - the option ``restore_at_boot`` does the same for your own block.
+        - preflight - warn of groups such as ``mesos-slaves``, and of variables such
+          as ``mesos_work_dir``, which no role uses.
+        - status, verify and site playbooks - the first line says if the work suffers
+          although the daemons serve. The symptoms are a route without a healthy instance
+          at a balancer, tasks that have waited or crashed for minutes, and tasks
+          on an inactive agent. The exit code is unchanged.
+      release_summary: "Running tasks keep their old executor, whose last stop can\
+        \ still discard data, also in a drain.\nSo after the upgrade, pause the source\
+        \ of each ``consumer | loader``, and then restart that job. ``docs/porting.md``\
+        \ has the steps from 1.3.\n\nUpgrade from 1.3.0, because it has these faults:\n\
+        \n- A stopped pipeline such as ``consumer | loader`` could lose acknowledged\
+        \ messages, and the task's status did not say so.\n- A job that succeeded\
+        \ could lose the output that it sent through a filter, such as ``exec > >(sed\
+        \ \u2026)``.\n- Where cloud-init manages ``/etc/hosts``, a reboot erased the\
+        \ cluster's names, and the cluster stayed down.\n- A daemon started beneath\
+        \ a data disk that was not mounted. An agent then registered again, and later\
+        \ came back without its tasks.\n- A power cut soon after a run could empty\
+        \ the firewall's rules, a backup, or an unpacked archive or image.\n- ``update_machines``\
+        \ and ``drill`` could cost an ensemble its quorum, if a member's certificate\
+        \ had expired.\n- The proxy on ``aurora_scheduler_tls_port`` could answer\
+        \ every client with status 502, while ``status`` reported the cluster as healthy.\n\
+        - A route stayed at status 503 after somebody had deleted the znodes of its\
+        \ instances.\n- The stop of a task could hang on a busy agent with Debian\
+        \ 12.\n"
+    fragments:
+      - advice.yml
+      - data-disks.yml
+      - embedded-power-cut.yml
+      - end-of-a-task.yml
+      - names-at-boot.yml
+      - power-cuts.yml
+      - printed.yml
+      - quorum-wait.yml
+      - status-work.yml
+      - summary.yml
+      - team-passwords.yml
+      - test-tiers.yml
+    release_date: '2027-01-03'
