@@ -18,8 +18,11 @@ REQUIRED = ("test-all", "long-ha", "long-machine", "long-roles", "takeover-1.0.0
 ROUNDS = ("outages-4-upstream", "outages-0", "outages-1", "outages-2", "outages-3", "outages-5")
 NUMBERED_ROUND = re.compile(r"outages-(\d+)(-upstream)?")
 ARCHIVE, RELEASE = "AURORA=/path/to/archive.tar", "AURORA=0.25.0"
-# For each directory of packages: the pattern of the revisions in its build.py.
-REVISIONS = {"embedded/aurora": r'^VERSION = "(.+)"', "embedded/mesos": r'^ +"([\d.]+)": \("(\w+)"'}
+# For each directory of packages: the file with its revisions, and their pattern.
+REVISIONS = {
+    "embedded/aurora": ("embedded/aurora/aurora/__init__.py", r'^VERSION = "(.+)"'),
+    "embedded/mesos": ("embedded/mesos/build.py", r'^ +"([\d.]+)": \("(\w+)"'),
+}
 BORROWED = {"embedded/aurora": ["embedded/mesos/webui/app/style.css"]}
 LINK_MODE = "120000"
 
@@ -36,22 +39,23 @@ def list_sources(commit: str, directory: str) -> dict[str, str]:
 
 
 def read_revisions(commit: str, directory: str) -> set[object]:
-    revisions = re.findall(REVISIONS[directory], ask_git("show", f"{commit}:{directory}/build.py"), re.MULTILINE)
+    source, pattern = REVISIONS[directory]
+    revisions = re.findall(pattern, ask_git("show", f"{commit}:{source}"), re.MULTILINE)
     if not revisions:
-        sys.exit(f"release: found no revision in {directory}/build.py. Adapt REVISIONS in tools/release_gate.py")
+        sys.exit(f"release: found no revision in {source}. Adapt REVISIONS in tools/release_gate.py")
     return set(revisions)
 
 
 def check_revisions(version: str, commit: str) -> list[str]:
     """Machines keep an installed package if the new package has the same revision."""
     problems = []
-    for directory in REVISIONS:
+    for directory, (source, _pattern) in REVISIONS.items():
         changed = list_sources(commit, directory).items() ^ list_sources("HEAD", directory).items()
         if changed and read_revisions(commit, directory) & read_revisions("HEAD", directory):
             name, _content = min(changed)
             problems.append(
                 f"{name} has changed since {version}, but its package has the same revision."
-                f" Before the tests, raise the revision in {directory}/build.py, and wherever git grep finds it"
+                f" Before the tests, raise the revision in {source}, and run tools/revisions.py"
             )
     return problems
 

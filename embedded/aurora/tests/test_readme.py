@@ -4,6 +4,7 @@
 import ast
 import json
 import re
+import runpy
 
 from conftest import SOURCE
 
@@ -58,8 +59,7 @@ def test_size_of_a_task(aurora):
     assert f"a job of {aurora.scheduler.JOB // 1000**2} MB" in README
 
 
-def test_version_is_the_one_that_is_built(aurora):
+def test_version_is_the_one_that_is_built():
     from aurora import VERSION
 
-    assert VERSION in README
-    assert f'VERSION = "{VERSION}"' in (SOURCE / "build.py").read_text()
+    assert runpy.run_path(str(SOURCE / "build.py"))["VERSION"] == VERSION

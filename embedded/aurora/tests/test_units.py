@@ -6,6 +6,7 @@ import os
 import subprocess
 
 import pytest
+from aurora import VERSION
 from aurora.common import options
 from aurora.scheduler import flags
 from conftest import MANDATORY, REPO, SOURCE, words
@@ -171,8 +172,8 @@ def test_users_of_the_clients_have_kazoo():
 @pytest.mark.parametrize(
     ("arguments", "code", "said"),
     [
-        (["--version"], 0, "0.22.0+embedded18"),
-        (["version"], 0, "0.22.0+embedded18"),
+        (["--version"], 0, VERSION),
+        (["version"], 0, VERSION),
         (
             ["job", "status", "nowhere/a/prod/b"],
             6,

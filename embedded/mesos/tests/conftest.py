@@ -18,6 +18,7 @@ import urllib.request
 
 import ports
 import pytest
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.mesos import DEFAULT, DISTRIBUTIONS
 
 HERE = pathlib.Path(__file__).resolve().parent
 REPOSITORY = HERE.parents[2]
@@ -150,7 +151,7 @@ def kill_leftovers(directory: pathlib.Path) -> list[int]:
 @pytest.fixture(scope="session")
 def package() -> pathlib.Path:
     subprocess.run([sys.executable, HERE.parent / "build.py", PACKAGES], check=True)
-    return PACKAGES / "mesos_1.11.0-7_amd64.deb"
+    return PACKAGES / f"mesos_{DISTRIBUTIONS[DEFAULT].version}_amd64.deb"
 
 
 @pytest.fixture(scope="session")

@@ -7,6 +7,7 @@ import subprocess
 
 import java_package
 import pytest
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.mesos import DEFAULT, DISTRIBUTIONS
 
 LINKS = {
     "usr/sbin/mesos-master": "../libexec/mesos/mesos",
@@ -26,7 +27,7 @@ def dpkg_deb(*arguments):
 
 
 def test_name_and_version(package):
-    assert dpkg_deb("--show", package).split() == ["mesos", "1.11.0-7"]
+    assert dpkg_deb("--show", package).split() == ["mesos", DISTRIBUTIONS[DEFAULT].version]
     assert dpkg_deb("--field", package, "Architecture").strip() == "amd64"
 
 

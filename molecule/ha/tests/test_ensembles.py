@@ -8,6 +8,7 @@ import time
 import urllib.request
 
 import pytest
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.mesos import DEFAULT, DISTRIBUTIONS
 from conftest import MEMBERS, NAMES, THREE, leader, modes, starts, task
 
 # unit -> its playbook and a setting to change
@@ -107,7 +108,7 @@ def test_a_member_that_is_too_busy_to_answer_is_not_taken_for_down():
 @pytest.mark.operation
 def test_nothing_is_restarted_where_a_machine_did_not_get_its_packages():
     before = {unit: starts(unit) for unit in MEMBERS}
-    version = "{{ '9.9.9' if inventory_hostname == 'two' else '1.11.0-7' }}"
+    version = "{{ '9.9.9' if inventory_hostname == 'two' else '" + DISTRIBUTIONS[DEFAULT].version + "' }}"
     variables = {"mesos_master_package_version": version, "mesos_master_options": {"offer_timeout": "4mins"}}
     # Preflight would find that the package is not there.
     playbooks = ["playbooks/install.yml", "playbooks/mesos_master.yml"]

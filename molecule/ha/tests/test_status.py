@@ -7,6 +7,7 @@ import re
 import tarfile
 
 import pytest
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.mesos import DEFAULT, DISTRIBUTIONS
 from conftest import NAMES, THREE, leader
 
 SETTINGS = "/etc/default/aurora-scheduler-cluster"
@@ -44,7 +45,7 @@ def test_a_member_that_is_missing_is_named_and_the_archive_tells_of_it_without_s
     assert {"/", "/mesos", "/aurora/scheduler"} <= {*files["zookeeper.txt"].splitlines()}
     for name in NAMES:
         assert "mesos-agent.service" in files[f"{name}/units.txt"]
-        assert "mesos 1.11.0-7" in files[f"{name}/versions.txt"].replace("\t", " ")
+        assert f"mesos {DISTRIBUTIONS[DEFAULT].version}" in files[f"{name}/versions.txt"].replace("\t", " ")
     assert re.search(r"systemd.*Stopped", files[f"{lost}/journal/aurora-scheduler.service.log"])
 
 

@@ -8,6 +8,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.mesos import DEFAULT, DISTRIBUTIONS
 from conftest import NAMES, THREE, leader, starts, task
 from scenario import ROOT
 
@@ -56,7 +57,7 @@ def agents() -> dict[str, str]:
     return {agent["hostname"]: agent["id"] for agent in known if agent["active"]}
 
 
-def upgrade(packages: Path, scheduler: str, release: str = "1.11.0-7"):
+def upgrade(packages: Path, scheduler: str, release: str = DISTRIBUTIONS[DEFAULT].version):
     variables = {**dict.fromkeys(MESOS, release), "aurora_scheduler_package_version": scheduler}
     variables["aurora_cluster_packages"] = {"directory": str(packages)}
     variables["backup_directory"] = str(packages.parent / "backups")

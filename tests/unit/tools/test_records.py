@@ -16,7 +16,7 @@ FILES = {
     "galaxy.yml": "version: 1.10.0\n",
     "playbooks/site.yml": "",
     "plugins/shared.py": "",
-    "embedded/aurora/build.py": 'VERSION = "0.22.0+embedded1"\n',
+    "embedded/aurora/aurora/__init__.py": 'VERSION = "0.22.0+embedded1"\n',
     "embedded/aurora/README.md": "",
     "embedded/aurora/tests/test_it.py": "",
     "tests/records.txt": "",
@@ -148,6 +148,6 @@ def test_a_damaged_line_is_not_ignored():
 def test_a_changed_source_behind_a_link_needs_a_new_revision():
     commit("echo new >plugins/shared.py")
     assert list_problems()[0].startswith("plugins/shared.py has changed since 1.10.0, but its package has the same")
-    commit("""echo 'VERSION = "0.22.0+embedded2"' >embedded/aurora/build.py""")
+    commit("""echo 'VERSION = "0.22.0+embedded2"' >embedded/aurora/aurora/__init__.py""")
     write_records(*REQUIRED)
     assert list_problems() == []

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.mesos import DEFAULT, DISTRIBUTIONS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import sources as preflight
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
@@ -397,7 +398,7 @@ def test_a_release_stands_alone(beside, named):
 @pytest.mark.parametrize(
     ("variables", "package"),
     [
-        ({}, "mesos=1.11.0-7"),
+        ({}, f"mesos={DISTRIBUTIONS[DEFAULT].version}"),
         ({"aurora_cluster_mesos_distribution": "clusterd"}, "aventer-mesos=1.11.0-0.9.0*"),
         (
             {"aurora_cluster_mesos_distribution": "clusterd", "mesos_master_package_version": "1.11.1"},
@@ -437,7 +438,7 @@ def test_a_directory_with_an_earlier_revision_of_mesos(tmp_path):
     make_deb(tmp_path / "mesos.deb", "mesos", "1.11.0-3")
     source = {"directory": str(tmp_path)}
     assert problems_of(aurora_cluster_packages=source, mesos_master_package_version="1.11.0-3") == []
-    (line,) = problems_of(aurora_cluster_packages=source, mesos_master_package_version="1.11.0-7")
+    (line,) = problems_of(aurora_cluster_packages=source, mesos_master_package_version=DISTRIBUTIONS[DEFAULT].version)
     assert line.endswith("add that version (aurora.cluster.packages builds it), or change mesos_master_package_version")
 
 
