@@ -18,6 +18,7 @@ aurora_cluster:
     ansible_host: "{{ instances_local_subnet }}.{{ instances_local_number }}"
     ansible_user: root
     ansible_ssh_common_args: -F {{ instances_local_directory }}/ssh_config
+    ansible_ssh_args: -o ControlMaster=auto -o ControlPersist=60s # Ansible's default without -C, which pays only on a slow line
     ansible_control_path_dir: "{{ instances_local_directory }}/control"
     ansible_python_interpreter: /usr/bin/python3
     instances_local_cpus: 1.0

@@ -13,6 +13,7 @@ aurora_cluster:
     ansible_host: "{{ instances_local_subnet }}.{{ instances_local_number }}"
     ansible_user: root
     ansible_ssh_common_args: -F {{ instances_local_directory }}/ssh_config
+    ansible_ssh_args: -o ControlMaster=auto -o ControlPersist=60s # Ansible's default without -C, which pays only on a slow line
     ansible_python_interpreter: /usr/bin/python3
     mesos_slave_resources: {cpus: 1, mem: 512, disk: 2048}
     # Where links on pages lead. This computer does not know the machine's name. A machine that an earlier release made keeps its name.
