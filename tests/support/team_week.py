@@ -36,10 +36,7 @@ jobs = [
     describe('large', 'true', cpu=0.3),
 ]
 """
-# At so small a limit, Mesos' helper is the largest process. If the kernel kills the helper, Mesos may lose the reason.
-GREEDY = (
-    'echo "loading the cache" >&2; echo 1000 >/proc/self/oom_score_adj; head -c 900M /dev/zero | tail | sleep 86400'
-)
+GREEDY = 'echo "loading the cache" >&2; head -c 900M /dev/zero | tail | sleep 86400'
 
 
 class Team:

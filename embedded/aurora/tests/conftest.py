@@ -222,7 +222,9 @@ class Cluster:
         self.spawn(name, self.base / "mesos/usr/sbin/mesos-master", *fixed, *options)
         return f"http://127.0.0.2:{port}"
 
-    def start_agent(self, name="agent", ip="127.0.0.3", size=4, attributes="rack:r1;zone:z1", more=()):
+    def start_agent(
+        self, name="agent", ip="127.0.0.3", size=4, attributes="rack:r1;zone:z1", more=(), launcher="posix"
+    ):
         libexec = self.base / "mesos/usr/libexec/mesos"
         port = self.agent_port if name == "agent" else free_port(ip)
         self.spawn(
@@ -230,7 +232,7 @@ class Cluster:
             self.base / "mesos/usr/sbin/mesos-agent",
             f"--ip={ip}",
             f"--port={port}",
-            "--launcher=posix",
+            f"--launcher={launcher}",
             f"--master=zk://{self.zk}/mesos",
             f"--work_dir={self.base}/{name}",
             f"--runtime_dir={self.base}/{name}-runtime",

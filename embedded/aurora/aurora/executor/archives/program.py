@@ -15,6 +15,7 @@ from io import BufferedRandom
 from pathlib import Path
 
 from ...common.archive_command import Archive, read_command
+from ..limits import choose_oom_score
 from .download import download_file, read_login, show_url
 from .extract import copy_file, extract_archive
 from .launch import LONGEST_REASON, ArchiveError, Order
@@ -27,7 +28,7 @@ def enter_cache(order: Order) -> None:
     cache.mkdir(mode=0o700, exist_ok=True)
     os.chdir(cache)
     with contextlib.suppress(OSError):  # the kernel spares only the executor when memory is short
-        Path("/proc/self/oom_score_adj").write_text("0")
+        Path("/proc/self/oom_score_adj").write_text(str(choose_oom_score(Path(order.sandbox).parent)))
     if user.pw_uid != os.geteuid():
         os.chown(".", user.pw_uid, user.pw_gid)
         os.initgroups(user.pw_name, user.pw_gid)
