@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs pipelines of many shapes as tasks, and judges each run by the four properties of docs/job-updates.md.
+"""Runs pipelines of many shapes as tasks, and judges each run by the four properties of docs/pipelines.md.
 
 A complaint about the end of a task first becomes a shape here. As root: shapes.py [--match REGEX] [--sample NUMBER] [--source DIRECTORY]
 The exit code is 1 if a run has a fault that no exception allows.
