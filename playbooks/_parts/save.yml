@@ -133,11 +133,12 @@
           run_once: true
 
         # The backup is on the disk before it gets its name, and before older backups are pruned. mv fails if the name exists.
+        # BusyBox's sync has no long options.
         - name: Rename the finished backup
           ansible.builtin.shell:
             cmd: >-
-              sync --file-system {{ __part | quote }} && mv --no-target-directory {{ __part | quote }} {{ __aurora_cluster_backup | quote }}
-              && sync --file-system {{ __aurora_cluster_backup | quote }}
+              sync -f {{ __part | quote }} && mv --no-target-directory {{ __part | quote }} {{ __aurora_cluster_backup | quote }}
+              && sync -f {{ __aurora_cluster_backup | quote }}
           changed_when: true
           delegate_to: localhost
           vars: *controller

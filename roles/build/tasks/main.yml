@@ -94,7 +94,7 @@
 
     - name: Flush the archives and their index
       ansible.builtin.command:
-        argv: [sync, --file-system, "{{ __build_index }}"]
+        argv: [sync, -f, "{{ __build_index }}"] # BusyBox has no --file-system
       changed_when: false
       delegate_to: localhost
       vars: *controller

@@ -100,7 +100,7 @@
 
     - name: Flush the settings, and the user's own lines in .gitignore
       ansible.builtin.command:
-        argv: [sync, --file-system, "{{ __directory }}"]
+        argv: [sync, -f, "{{ __directory }}"] # BusyBox has no --file-system
       changed_when: false
       when: not ansible_check_mode
 
