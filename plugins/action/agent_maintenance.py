@@ -15,6 +15,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.drain_p
     describe_timeout,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.drain_turns import drain_in_turn
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.output import show_progress
 
 PAUSE = 2  # seconds between two steps
 TAKING_OVER = 120  # seconds in which another master or scheduler has to lead, or the only one again
@@ -32,7 +33,7 @@ class ActionModule(Action):
 
     def wait_for_routes(self, agent: str) -> dict[str, Any]:
         given = self._task.args
-        Display().display(f"{agent} is drained next, when the instances that have moved answer")
+        show_progress(f"{agent} is drained next, when the instances that have moved answer")
         limits = {"timeout": given.get("timeout", 600), "overload": given.get("overload", False)}
         return self._execute_module(
             module_name="aurora.cluster.route_info",

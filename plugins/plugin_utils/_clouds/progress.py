@@ -12,8 +12,8 @@ import os
 import tempfile
 import threading
 
-from ansible.utils.display import Display
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Action
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.output import show_progress
 
 INTERVAL = 0.5
 
@@ -66,7 +66,7 @@ class ProgressAction(Action):
         host = (task_vars or {}).get("inventory_hostname", "")
         with tempfile.TemporaryDirectory() as directory:
             path = self._task.args.get("progress_file") or os.path.join(directory, "progress")
-            follower = Follower(path, lambda line: Display().display(f"{host}: {line}"))
+            follower = Follower(path, lambda line: show_progress(f"{host}: {line}"))
             follower.start()
             try:
                 arguments = {**self._task.args, "progress_file": path}

@@ -7,6 +7,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 
 from ansible.utils.display import Display
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.output import show_progress
 
 
 @dataclass
@@ -43,7 +44,7 @@ class Progress:
 
     def show_no_leader(self, reason: str, waited: float, limit: int) -> None:
         if reason != self.last:
-            Display().display(f"{waited:4.0f} s: {reason}. Retrying for up to {limit} s")
+            show_progress(f"{waited:4.0f} s: {reason}. Retrying for up to {limit} s")
         self.last = reason
 
     def show_tasks(self, left: dict[str, list[str]], held: list[str], waited: float, deadline: Deadline) -> None:
@@ -53,7 +54,7 @@ class Progress:
         if held and not deadline.overdue:
             text, limit = f"{text}. Waiting for the SLA policy of {'; '.join(held)}", deadline.timeout
         if text != self.last:
-            Display().display(f"{waited:4.0f} s of {limit} s: {text}")
+            show_progress(f"{waited:4.0f} s of {limit} s: {text}")
         self.last = text
 
 

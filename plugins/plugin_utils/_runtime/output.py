@@ -26,6 +26,11 @@ def is_ansibles() -> bool:
     return not is_brief() and constants.DEFAULT_STDOUT_CALLBACK in (BRIEF, "default", "ansible.builtin.default")
 
 
+def show_progress(text: str) -> None:
+    """Show text while a task runs. A program may parse the standard output of any other callback than brief and default."""
+    Display().display(text, stderr=not (is_brief() or is_ansibles()))
+
+
 @contextmanager
 def progress(text: str, at_once: bool = True) -> Iterator[None]:
     """Show what a long step does: when it begins, and every ten seconds with the time that it has taken.
@@ -36,13 +41,13 @@ def progress(text: str, at_once: bool = True) -> Iterator[None]:
 
     def go_on() -> None:
         while not end.wait(INTERVAL):
-            Display().display(f"{text}: {time.monotonic() - began:.0f} s")
+            show_progress(f"{text}: {time.monotonic() - began:.0f} s")
 
     if is_brief():
         yield
         return
     if at_once:
-        Display().display(text)
+        show_progress(text)
     teller = threading.Thread(target=go_on, daemon=True)
     teller.start()
     try:
