@@ -137,7 +137,7 @@ def test_make_demo(release):
 
 def test_plain_commands_without_make():
     said = run_in_system("13", PATIENCE + WITHOUT_MAKE + NOTHING_IS_LEFT)
-    assert said.count("`ansible-playbook aurora.cluster.provision`") == 1
+    assert said.count("ansible-playbook aurora.cluster.provision`") == 1
     assert "Hello World from " in said
 
 

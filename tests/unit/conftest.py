@@ -19,6 +19,9 @@ except ModuleNotFoundError as error:
 
 # Tests read what each task did, which the callback of ansible.cfg leaves out.
 os.environ["ANSIBLE_STDOUT_CALLBACK"] = "ansible.builtin.default"
+# Printed commands repeat these.
+for selector in ("ANSIBLE_CONFIG", "ANSIBLE_INVENTORY", "CLUSTER"):
+    os.environ.pop(selector, None)
 
 # Each garbage collection scans all of Ansible, so collect less often.
 gc.set_threshold(100_000, 50, 100)

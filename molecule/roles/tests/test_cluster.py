@@ -217,7 +217,9 @@ def test_a_stopped_server_with_a_gap_gets_one_verdict_and_a_way_out():
     verdicts = set()
     for playbook in ("aurora.cluster.site", "cluster.yml"):
         run = play(playbook)
-        verdict = re.search(rf"zookeeper on {broken}: would start .*? Run: ansible-playbook (.*?reinit=\w+)", run.words)
+        verdict = re.search(
+            rf"zookeeper on {broken}: would start .*? Run: .*?ansible-playbook (.*?reinit=\w+)", run.words
+        )
         assert (run.status, run.changes, bool(verdict)) == (2, {}, True), run.said
         verdicts.add(verdict.group(0, 1))
     [(_text, command)] = verdicts

@@ -298,7 +298,7 @@ def _former(block: Block) -> str:
     """How another block goes that this cluster left behind when it was given a new name."""
     return (
         f"If this cluster was previously named {block.name!r}, remove the old block: "
-        f"ansible-playbook aurora.cluster.hosts_absent -e hosts_block={block.name}"
+        f"run aurora.cluster.hosts_absent -e hosts_block={block.name}"
     )
 
 

@@ -22,6 +22,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles im
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._packages import archives
 from ansible_collections.aurora.cluster.plugins.plugin_utils._packages.deb_control import BadPackage, package_of
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.steps import quote_command
 
 # Of <role>_package_source.
 SOURCE_KEYS = {"url", "suites", "components", "signed_by", "directory", "deb", "checksum"}
@@ -219,9 +220,9 @@ def advise_build(name: str, variables: dict) -> str:
     """Return the commands that fill the directory of this source, or nothing if only the user can fill it."""
     if name != "aurora_cluster_packages":
         return ""
-    build = "`ansible-playbook aurora.cluster.packages`"
+    build = quote_command("packages")
     if variables.get("aurora_cluster_provider"):
-        return f"create the machines with `ansible-playbook aurora.cluster.provision`, and the packages with {build}"
+        return f"create the machines with {quote_command('provision')}, and the packages with {build}"
     return f"build the packages with {build}"
 
 

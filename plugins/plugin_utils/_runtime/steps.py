@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import os
 import shlex
 from dataclasses import dataclass, field
 
@@ -19,6 +20,15 @@ REPEATED = {
     "ask_pass": "--ask-pass",
     "become_ask_pass": "--ask-become-pass",
 }
+# These are never printed, because they can hold a password.
+WITHHELD = {
+    "ssh_common_args": "--ssh-common-args",
+    "ssh_extra_args": "--ssh-extra-args",
+    "sftp_extra_args": "--sftp-extra-args",
+    "scp_extra_args": "--scp-extra-args",
+}
+# These variables of the environment select the cluster too, and may have been set only for this command.
+SELECTORS = ("ANSIBLE_CONFIG", "ANSIBLE_INVENTORY", "CLUSTER")
 
 
 def list_repeated_options() -> list[str]:
@@ -37,14 +47,42 @@ def list_repeated_options() -> list[str]:
             continue
         for value in [values] if isinstance(values, str) else values:
             words += [option, value]
+    method = context.CLIARGS.get("become_method")
+    if method and method != constants.DEFAULT_BECOME_METHOD:
+        words += ["--become-method", method]
     return words
 
 
-def write_command(playbook: str, *more: str, **variables: str) -> str:
+def name_withheld_options() -> str:
+    """Return the names of this command's options that the next command may need, but does not repeat; or ""."""
+    options = [option for name, option in WITHHELD.items() if context.CLIARGS.get(name)]
+    if any(not given.startswith("@") for given in context.CLIARGS.get("extra_vars") or ()):
+        options.append("-e values")
+    return " and ".join(options)
+
+
+def join_command(playbook: str, *more: str, **variables: str) -> str:
     words = ["ansible-playbook", *list_repeated_options(), f"aurora.cluster.{playbook}", *more]
+    if selectors := [f"{name}={os.environ[name]}" for name in SELECTORS if os.environ.get(name)]:
+        words = ["env", *selectors, *words]  # also works behind sudo, and with a quoted value
     for name, value in variables.items():
         words += ["-e", f"{name}={shlex.quote(value)}"]  # Ansible splits the value at blanks once more
-    return f"Run: {shlex.join(words)}"
+    return shlex.join(words)
+
+
+def write_command(playbook: str, *more: str, **variables: str) -> str:
+    """Return the end of a message. Nothing follows the command, so that it can be copied."""
+    command = f"Run: {join_command(playbook, *more, **variables)}"
+    if withheld := name_withheld_options():
+        lack = f"The command lacks this run's {withheld}, which can hold a password."
+        return f"{lack} Add again what selects the cluster or logs in.\n  {command}"
+    return command
+
+
+def quote_command(playbook: str) -> str:
+    """Return a command for the middle of a sentence."""
+    withheld = name_withheld_options()
+    return f"`{join_command(playbook)}`" + (f" (add this run's {withheld} again)" if withheld else "")
 
 
 @dataclass

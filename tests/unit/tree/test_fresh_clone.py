@@ -49,8 +49,8 @@ def clone(tmp_path_factory):
 
 def test_site_names_the_commands_for_machines_and_packages_once(clone):
     said = clone.run("ansible-playbook", "site.yml", status=2)
-    assert said.count("`ansible-playbook aurora.cluster.provision`") == 1
-    assert said.count("`ansible-playbook aurora.cluster.packages`") == 1
+    assert said.count("`env CLUSTER=unmade ansible-playbook aurora.cluster.provision`") == 1
+    assert said.count("`env CLUSTER=unmade ansible-playbook aurora.cluster.packages`") == 1
     assert "WARNING" not in said
 
 
@@ -58,7 +58,7 @@ def test_site_names_the_commands_for_machines_and_packages_once(clone):
 def test_site_names_the_command_for_machines_once(clone):
     variables = {"aurora_cluster_packages": {}, "instances_local_directory": str(clone.home / "machines")}
     said = clone.run("ansible-playbook", "site.yml", "-e", json.dumps(variables), status=2)
-    assert said.count("`ansible-playbook aurora.cluster.provision`") == 1
+    assert said.count("`env CLUSTER=unmade ansible-playbook aurora.cluster.provision`") == 1
 
 
 def test_site_is_found_beside_the_collections_of_other_projects(clone):

@@ -18,7 +18,7 @@ from ensembles import runs, truth
 COMMANDS = re.compile(r"ansible-playbook .*|`[^`]+`|systemctl \S+ \S+|-e \S+=\S+")
 # The other ways in which our messages, and those of other programs, lead to a command.
 FORMS = {
-    "If this cluster was previously named 'red', remove the old block: {}": "ansible-playbook aurora.cluster.hosts_absent -e hosts_block=red",
+    "If this cluster was previously named 'red', remove the old block: run {}": "aurora.cluster.hosts_absent -e hosts_block=red",
     "The daemon would run as zookeeper, who does not own its data. Stop the daemon, run `{}`, and try again.": "chown -R zookeeper /var/lib/zookeeper",
     "The directory belongs to another user. Use another directory, or run: {}": "chown 1200 /srv/shop",
     "The directory is not world-executable. Run {} on the machine": "chmod o+x /srv",

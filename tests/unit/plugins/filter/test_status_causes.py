@@ -186,7 +186,7 @@ def test_the_units_are_still_known_after_a_later_preflight(cluster):
 def test_a_command_repeats_the_inventory_but_no_password(monkeypatch):
     given = {"inventory": ("my hosts",), "extra_vars": ("@more.yml", "password=x"), "ask_vault_pass": True}
     monkeypatch.setattr(context, "CLIARGS", given)
-    words = shlex.split(write_command("site"))
+    words = shlex.split(write_command("site").splitlines()[-1])
     assert words[2:] == ["-i", "my hosts", "-e", "@more.yml", "--ask-vault-pass", "aurora.cluster.site"]
 
 
