@@ -30,6 +30,7 @@
 - name: Gather facts about the monitoring services
   ansible.builtin.import_playbook: _parts/look.yml
   vars:
+    _run_writes_hosts: true
     _run_components: [cluster_monitoring]
 
 - name: Write the hosts files

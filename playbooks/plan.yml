@@ -6,6 +6,7 @@
 - name: Plan the changes
   ansible.builtin.import_playbook: _parts/look.yml
   vars:
+    _run_writes_hosts: true
     _run_changes: false
 
 - name: Report pending changes through the exit code

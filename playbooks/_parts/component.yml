@@ -6,6 +6,7 @@
 - name: Gather facts and plan the changes
   ansible.builtin.import_playbook: look.yml
   vars:
+    _run_writes_hosts: true
     _run_components: &component ["{{ _run_component }}"]
 
 - name: Write the hosts files

@@ -5,6 +5,7 @@
 # `_run_changes` says whether it has where the plan does not, and `_run_planned: false` that nothing of the plan is carried out, so that nothing in it is
 # refused. With `_run_shown: false` the plan is not shown either, because a playbook has another one.
 # With `_run_configures: false` the playbook writes no settings, so it does not need the teams' passwords.
+# With `_run_writes_hosts` the playbook imports hosts.yml, so the plan refuses to cut off a working agent.
 - name: Detect the monitoring machine
   ansible.builtin.import_playbook: monitored.yml
 
@@ -63,6 +64,7 @@
           operation: "{{ _run_operation | default('') }}"
           gone: "{{ _run_operation | default('') == 'resize' and 'resize_gone' | aurora.cluster._read }}"
           recover: "{{ _run_recover | default({}) }}" # a Request of plugins/plugin_utils/_plan/recovery_terms.py
+          writes_hosts: "{{ _run_writes_hosts | default(false) }}"
       run_once: true
 
     - name: Show the plan

@@ -50,6 +50,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._packages import (
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import (
     batches,
+    cut_off,
     deployed_secrets,
     hosts_files,
     hosts_of_plays,
@@ -197,6 +198,7 @@ class FilterModule(Filters):
             "_units_to_renew": restarts.list_units_to_renew,
             "_service_danger": unplanned.find_service_danger,
             "_drill_dangers": drill.list_drill_dangers,
+            "_writes_hosts": cut_off.writes_hosts,
             "cluster_plan": plan.cluster_plan,
             "plan_hosts": plan.plan_hosts,
             "preloaded": preload.preloaded,

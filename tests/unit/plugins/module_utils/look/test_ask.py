@@ -138,6 +138,18 @@ def test_an_elected_master_without_its_registry_votes_but_does_not_serve():
     assert (answer["mode"], answer["healthy"], answer["votes"]) == ("leader", False, True)
 
 
+def test_the_leader_tells_where_its_active_agents_with_tasks_are():
+    def describe(name, active, cpus):
+        used = {"cpus": cpus, "mem": 0.0, "disk": 0.0, "gpus": 0.0}
+        return {"hostname": name, "active": active, "pid": "slave(1)@192.0.2.12:5051", "used_resources": used}
+
+    agents = [describe("busy", True, 0.1), describe("empty", True, 0.0), describe("dead", False, 0.1)]
+    metrics = {"master/elected": 1, "registrar/log/recovered": 1, "registrar/state_store_ms": 1}
+    with daemon({METRICS: (200, metrics), SLAVES: (200, {}), "/slaves": (200, {"slaves": agents})}) as port:
+        answer = ask.ask("mesos_master", "127.0.0.1", [port], agents=True)
+    assert (answer["agents"], answer["busy_agents"]) == (["busy", "empty"], {"busy": "192.0.2.12"})
+
+
 def test_a_leading_scheduler_that_mesos_does_not_know_does_not_serve():
     with daemon({"/leaderhealth": (200, {}), "/vars.json": (200, {"framework_registered": 0})}) as port:
         answer = ask.ask("aurora_scheduler", "127.0.0.1", [port])
