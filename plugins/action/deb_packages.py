@@ -23,6 +23,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_repor
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.output import progress
 
+LAST_STEPS = ("user", "former_archive")  # the options for what follows an installation
 # What apt and dpkg say if the machine is at fault, whatever has the packages. For its own refusals, the module returns `remedy`.
 ON_THE_MACHINE = re.compile(
     r"\bdpkg(-\w+)?: |/dpkg\b|dpkg was interrupted|No space left|enough free space|Read-only file system|Could not get lock|Unable to (acquire|lock)"
@@ -124,7 +125,7 @@ class ActionModule(Action):
             if (given["update"] or given["source"]) and not self._task.check_mode:
                 arguments = {name: given[name] for name in ("packages", "update", "source")}
                 self._module("aurora.cluster.deb_packages", arguments, task_vars)
-            return {**result, "changed": given["update"], "lacking": []}
+            return {**result, "changed": self._finish(given, task_vars) or given["update"], "lacking": []}
         names = shlex.join(package.partition("=")[0] for package in given["packages"])
         # Status 1 means that dpkg does not know a package.
         shown = self._shell(f"{shlex.join(QUERY)} {names} 2>/dev/null || [ $? = 1 ]")
@@ -132,7 +133,7 @@ class ActionModule(Action):
         damaged = select_damaged([package for package in given["packages"] if package not in missing], task_vars)
         result.update(changed=bool(missing or damaged), lacking=missing)
         if not result["changed"]:
-            return result
+            return {**result, "changed": self._finish(given, task_vars)}
         fetch = bool(missing) and given["fetch_only"] and (runs or given["deployed"])
         named = ", ".join(missing + damaged)
         if self._task.check_mode:
@@ -144,6 +145,13 @@ class ActionModule(Action):
                 self._bring(given["bring"], given["path"], task_vars)
             result["changed"] = self._with_lists(work, task_vars)["changed"]
         return result
+
+    def _finish(self, given: dict, task_vars: dict) -> bool:
+        """Run only the steps that follow an installation, and return whether they have changed anything."""
+        steps = {name: given[name] for name in LAST_STEPS if given[name]}
+        return (
+            bool(steps) and self._module("aurora.cluster.deb_packages", {"packages": [], **steps}, task_vars)["changed"]
+        )
 
     def _shell(self, line: str) -> str:
         """Run a line of shell, which takes the machine no Python, and return what it says; its errors too where there is a terminal."""
@@ -183,6 +191,7 @@ class ActionModule(Action):
         A machine without a network cannot update its lists, and a machine fresh from an image has old lists or none.
         """
         arguments = {name: given[name] for name in ("packages", "masked", "replaces", "fetch_only", "repair", "record")}
+        arguments |= {name: given[name] for name in LAST_STEPS if given.get(name)}
         if not given["update"]:
             try:
                 return self._module("aurora.cluster.deb_packages", arguments, task_vars)

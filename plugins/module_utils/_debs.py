@@ -29,6 +29,8 @@ OPTIONS = {
     "replaces": {"type": "list", "elements": "str", "default": []},
     "repair": {"type": "list", "elements": "str", "default": []},
     "record": {"type": "bool", "default": True},
+    "user": {"type": "dict"},
+    "former_archive": {"type": "path"},
 }
 
 

@@ -193,7 +193,10 @@ def python(_name: str, *words: str) -> int:
     real = runpy.run_module
 
     def run(mod_name: str, **more: object) -> object:
-        answer = ANSWERS.get(mod_name.rpartition(".")[2])
+        module = mod_name.rpartition(".")[2]
+        with open(HERE / "cluster/modules", "a", encoding="utf-8") as calls:
+            calls.write(f"{module}\n")
+        answer = ANSWERS.get(module)
         if not answer:
             return real(mod_name, **more)
         print(json.dumps(answer(json.loads(basic._ANSIBLE_ARGS)["ANSIBLE_MODULE_ARGS"])))
@@ -213,15 +216,13 @@ def add_users(_name: str, *words: str) -> int:
             "passwd": f"{name}:x:{{0}}:{{0}}::{rest[2] if len(rest) > 2 else '/'}:/usr/sbin/nologin\n",
         }.items():
             text = Path("/etc", file).read_text()
-            if (
-                re.search(f"(?m)^{re.escape(name)}:", text)
-                or (kind == "g" and file == "passwd")
-                or "--dry-run" in words
-            ):
+            if re.search(f"(?m)^{re.escape(name)}:", text) or (kind == "g" and file == "passwd"):
+                continue
+            sys.stderr.write(f"Creating {file} '{name}'.\n")
+            if "--dry-run" in words:
                 continue
             given = rest[0].partition(":")[0] if rest else ""
             Path("/etc", file).write_text(text + line.format(given if given.isdigit() else 200 + text.count("\n")))
-            sys.stderr.write(f"Creating {file} '{name}'.\n")
     return 0
 
 

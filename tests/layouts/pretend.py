@@ -9,6 +9,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+from collections import Counter
 from pathlib import Path
 
 from run_ansible import run_ansible
@@ -51,6 +52,8 @@ class Machines:
             (self.directory / place).mkdir()
         (self.directory / "cluster/compiled").mkdir()
         (self.directory / "cluster/compiled").chmod(0o1777)  # by whoever logs in
+        (self.directory / "cluster/modules").touch()
+        (self.directory / "cluster/modules").chmod(0o666)
         # The controller may change its own hosts file.
         subprocess.run(
             [
@@ -97,8 +100,13 @@ class Machines:
 
     def play(self, inventory: Path, *words: object, **environment: str) -> subprocess.CompletedProcess:
         """Run playbooks as a person does."""
+        (self.directory / "cluster/modules").write_text("")
         command = ["ansible-playbook", "-i", inventory, *words]
         return run_ansible(command, cwd=self.directory / "home", env=self.make_environment() | environment)
+
+    def count_module_calls(self) -> Counter[str]:
+        """Return how often the last `play` has run each module, on all machines together."""
+        return Counter((self.directory / "cluster/modules").read_text().split())
 
     def remove(self) -> None:
         self.process.communicate("")

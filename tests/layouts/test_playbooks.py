@@ -29,6 +29,7 @@ LAYOUTS = [
 # These run on both, and each other playbook on one of the two. In `make test-operations` each playbook meets each value of each choice.
 BOTH = ("plan", "site")
 MOST_STEPS = 40  # plays and tasks in a run without changes, skipped tasks included
+FIRST_CALLS, UNCHANGED_CALLS = 57, 11  # of modules by `site`, on the machines of the first layout
 HELP = """
 If it needs arguments, name them in tests/layouts/runs.py. If it asks a machine for what is not pretended yet, give that an answer in tests/layouts:
 machine.py has programs and modules, systemd.py has systemctl, and daemons.py what the cluster's daemons say."""
@@ -81,6 +82,7 @@ def test_playbook_works(cluster, playbook):
         pytest.fail(f"aurora.cluster.{playbook} ended with {done.returncode}: {errors}{HELP}", pytrace=False)
     assert "Could not match supplied host pattern" not in said, done.stderr
     if playbook == "site" and done.returncode == 0 and not first:
+        first_calls = cluster.machines.count_module_calls()
         again = cluster.play(playbook, run)
         assert (again.returncode, re.findall(r"changed=[1-9]", again.stdout)) == (0, []), again.stdout
         if cluster.layout == LAYOUTS[0]:
@@ -89,3 +91,5 @@ def test_playbook_works(cluster, playbook):
             assert usual.returncode == 0, usual.stdout
             steps = re.findall(r"^(?:PLAY|TASK) \[.*\]", usual.stdout, re.MULTILINE)
             assert 0 < len(steps) <= MOST_STEPS, "\n".join(steps)
+            calls = cluster.machines.count_module_calls()
+            assert (first_calls.total(), calls.total()) == (FIRST_CALLS, UNCHANGED_CALLS), f"{first_calls}\n{calls}"

@@ -110,10 +110,10 @@ def test_a_backup_survives_and_an_emptied_backup_is_named(disk, tmp_path, capsys
 
 def test_the_own_lines_of_netrc_survive(disk, tmp_path):
     put(disk, ".netrc", "machine mine\n")
-    tasks = yaml.safe_load((ROOT / "roles/_common/tasks/netrc.yml").read_text())
     variables = {"_common_secured": True, "_common_login": True, "_common_secrets": {"operator": "x"}}
+    tasks = [{**task, "vars": variables} for task in include("netrc")]
     schedulers = {"ansible.builtin.group_by": {"key": "aurora_scheduler"}}
-    play(tmp_path, [schedulers, {"block": tasks, "environment": {"HOME": str(disk.path)}}], variables)
+    play(tmp_path, [schedulers, {"block": tasks, "environment": {"HOME": str(disk.path)}}], {})
     assert disk.cut_power()[".netrc"].startswith(b"machine mine\n# BEGIN")
 
 

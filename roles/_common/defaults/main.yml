@@ -21,7 +21,6 @@ _common_fetch_only: false
 _common_restart: false
 # Members that must all be healthy, instead of a majority of the group.
 _common_needs: []
-_common_user_group: "{{ _common_user_name }}"
 # Whether what a daemon holds is deleted with it.
 _common_with_data: false
 # Whether ZooKeeper's server on this machine is asked as its administrator.

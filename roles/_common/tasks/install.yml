@@ -25,7 +25,16 @@
         masked: "{{ _common_maskable }}"
         fetch_only: "{{ _common_fetch_only }}"
         deployed: "{{ _common_deployed }}"
+        user: "{{ _common_user | default(omit) }}"
+        former_archive: "{{ _common_former_archive | default(omit) }}"
       environment: "{{ _common_proxy }}"
   rescue:
     - name: "Report the installation failure: {{ _common_package_name }}"
       ansible.builtin.import_tasks: "{{ role_path }}/tasks/_package_failed.yml"
+
+- name: "Finish the installation without a package: {{ _common_component }}"
+  aurora.cluster.deb_packages:
+    packages: []
+    user: "{{ _common_user | default(omit) }}"
+    former_archive: "{{ _common_former_archive | default(omit) if _common_install_method == 'none' else omit }}"
+  when: _common_install_method != 'package'

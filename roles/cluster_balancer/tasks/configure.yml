@@ -1,11 +1,14 @@
 ---
-- name: Create the user of the load balancer
-  ansible.builtin.import_role:
+- name: Check the controller's secrets
+  ansible.builtin.include_role:
     name: aurora.cluster._common
-    tasks_from: user
-  vars:
-    _common_user_name: cluster-balancer
-    _common_user_home: "{{ __cluster_balancer_state }}"
+    tasks_from: check_secrets
+  when: _common_witnesses is undefined
+
+- name: Create the user of the load balancer
+  aurora.cluster.deb_packages:
+    packages: []
+    user: {name: cluster-balancer, group: cluster-balancer, home: "{{ __cluster_balancer_state }}"}
 
 - name: Check the additional lines with HAProxy
   ansible.builtin.include_tasks: "{{ role_path }}/tasks/_check_lines.yml"

@@ -5,14 +5,7 @@
     tasks_from: install
   vars:
     _common_component: devtools
-
-# Links of an archive would hide the commands of a package.
-- name: Remove symlinks left by an archive installation
-  ansible.builtin.command:
-    argv: [find, /usr/local/bin, -maxdepth, "1", -lname, "{{ devtools_archive_directory }}/*", -print, -delete]
-  register: __devtools_unlinked
-  changed_when: __devtools_unlinked.stdout | length > 0
-  when: devtools_install_method != 'archive'
+    _common_former_archive: "{{ devtools_archive_directory }}"
 
 - name: Find aurora-admin in the archive
   ansible.builtin.find:

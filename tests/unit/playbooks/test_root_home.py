@@ -53,7 +53,12 @@ def test_only_the_missing_examples_are_copied(home):
 
 
 def test_the_first_login_is_written_without_a_warning(home):
-    tasks = yaml.safe_load((ROOT / "roles/_common/tasks/netrc.yml").read_text())
     secured = {"_common_secured": True, "_common_login": True, "_common_secrets": {"operator": "hush"}}
-    assert "WARNING" not in play(home, tasks, **secured)
-    assert "machine one login operator password hush" in (home / ".netrc").read_text()
+    task = {"ansible.builtin.include_role": {"name": "aurora.cluster._common", "tasks_from": "netrc"}}
+    said = play(home, [{**task, "vars": secured}], "--diff")
+    assert "WARNING" not in said
+    assert "hush" not in said
+    block = "# BEGIN aurora.cluster example\nmachine one login operator password hush\n# END aurora.cluster example\n"
+    assert (home / ".netrc").read_text() == block
+    play(home, [{**task, "vars": {**secured, "_common_login": False}}])
+    assert (home / ".netrc").read_text() == ""

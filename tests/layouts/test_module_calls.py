@@ -1,0 +1,67 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module calls of the cluster that tests/bench/cluster.py measures. test_playbooks.py holds those of a smaller cluster in CI."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import default
+from deb_files import make_deb
+from layouts.pretend import Machines
+
+GROUPS = {
+    "zookeeper": ["zookeeper1"],
+    "mesos_master": ["mesos-master"],
+    "mesos_slave": ["mesos-slave1", "mesos-slave2"],
+    "aurora_scheduler": ["aurora-scheduler"],
+    "devtools": ["devtools1"],
+}
+NAMES = [name for names in GROUPS.values() for name in names]
+ADDRESSES = {name: f"192.0.2.{number}" for number, name in enumerate(NAMES, start=1)}
+PACKAGES = {
+    "mesos": "mesos_master_package_version",
+    "aurora-scheduler": "aurora_scheduler_package_version",
+    "aurora-executor": "mesos_slave_executor_package_version",
+    "aurora-tools": "devtools_package_version",
+}
+FIRST_CALLS, UNCHANGED_CALLS = 77, 14
+
+
+@pytest.fixture
+def machines(empty_network: None) -> Iterator[Machines]:
+    made = Machines(ADDRESSES, {})
+    yield made
+    made.remove()
+
+
+def write_inventory(home: Path) -> Path:
+    (home / "packages").mkdir()
+    for name, variable in PACKAGES.items():
+        version = str(default(variable))
+        make_deb(home / f"packages/{name}_{version}_all.deb", name, version)
+    settings = {
+        "ansible_user": "root",
+        "ansible_python_interpreter": "/usr/bin/python3",
+        "aurora_cluster_name": "example",
+        "aurora_cluster_security": "tls",
+        "aurora_cluster_packages": {"directory": str(home / "packages")},
+    }
+    groups = {}
+    for group, names in GROUPS.items():
+        groups[group] = {"hosts": {name: {"ansible_host": ADDRESSES[name]} for name in names}}
+    inventory = home / "inventory.yml"
+    inventory.write_text(json.dumps({"aurora_cluster": {"vars": settings, "children": groups}}))
+    return inventory
+
+
+@pytest.mark.operation
+def test_six_machines_with_tls(machines: Machines) -> None:
+    inventory = write_inventory(machines.directory / "home")
+    for wanted in (FIRST_CALLS, UNCHANGED_CALLS):
+        done = machines.play(inventory, "aurora.cluster.site")
+        assert done.returncode == 0, done.stdout[-3000:] + done.stderr
+        calls = machines.count_module_calls()
+        assert calls.total() == wanted, calls
