@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How long a cluster with `tls` takes to deploy, to look at and to grow, beside a shell provisioner and beside empty tasks.
+"""How long a cluster with `tls` takes to deploy, to look at and to grow, beside a shell provisioner and beside one `ping`.
 
-    python tests/bench/cluster.py [--runs 1] [--repeats 5] [--agents 4 8] [--without-up]
+    python tests/bench/cluster.py [--runs 3] [--agents 4 8] [--without-up]
 
 Makes a set of machines of its own on this computer (`bench`), and writes a section of docs/performance.md.
-Ratios hold on other computers, seconds do not: compare figures of one run.
+README.md in this directory has the method.
 """
 
 from __future__ import annotations
@@ -14,12 +14,14 @@ import json
 import os
 import re
 import resource
+import shutil
 import statistics
 import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Iterable
+from collections import Counter
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
@@ -41,6 +43,16 @@ MACHINES = {
     "devtools1": "devtools",
 }
 PACKAGES = ROOT / ".cache/packages"
+CACHE = Path("/var/cache/aurora-cluster/apt")
+OURS, SHELL = "ours", "shell"
+# Stands before ssh and sftp. With pipelining, a module is a call that starts nothing but Python.
+COUNTER = """#!/bin/sh
+case "$*" in
+  *"/usr/bin/python3 && sleep 0"*) echo module ;;
+  *) echo other ;;
+esac >>{calls}
+exec {program} "$@"
+"""
 JOB_FILE = """
 sleep = Process(name='sleep', cmdline='sleep 600')
 task = SequentialTask(processes=[sleep], resources=Resources(cpu=0.01, ram=8*MB, disk=8*MB))
@@ -57,36 +69,58 @@ aurora job killall $key >/dev/null
 """
 SECTION = """{table}
 
-- The cluster has `tls` and the embedded scheduler. Packages come from a cache on the same computer.
+- The controller and all machines share this computer's {cores} cores. The cluster has `tls` and the embedded scheduler.
+- A time is the median of {runs} runs. Both provisioners have the same warm package cache, and take turns in going first.
 - **Shell provisioner**: `tests/bench/provision.sh`, run on the same six machines one after another, as Vagrant does.
   It sets up no passwords and no TLS.
-- **Empty tasks**: a playbook that asks each machine as often as the run without changes does, and does nothing else.
+- **`ping`**: a playbook with one `ping` for each machine.
+- **Calls** are those to all machines together. No load changes them.
 - **`make up`** creates the machines, deploys a cluster without `tls` and with a balancer, and runs Hello World.
   The packages and the machines' image exist already.
 """
 DETAILS = """{table}
 
 - The shell provisioner gets the list of the packages that the first deployment installed. The measurement fails if a machine ends with other packages.
-- The empty tasks load none of the collection's filters.
+- **The cores**: seconds of all cores together, from `/proc/stat`, in the run with the median time. *Stolen* is the time that a hypervisor gave to others.
 - **To RUNNING**: from the start of the client to the scheduler's record of that state. `aurora job list` shows what the client's start and one call take.
 """
-# The rows that go to DETAILS.
-FIRST_STEPS = "First deployment: plays and tasks, and calls to a machine"
-EMPTY_TASKS = "Empty tasks"
-SAME_PROCESSOR = "Without changes: the controller's processor time"
-SAME_STEPS = "Without changes: plays and tasks, and calls to a machine"
 
 
-Row = tuple[str, str, str]  # what, figure, ratio
+class Row(NamedTuple):
+    what: str
+    figure: str
+    ratio: str = ""
+    is_detail: bool = False
 
 
 class Run(NamedTuple):
-    """One run of ansible-playbook: what it took, what it printed, and how often a machine was asked on average."""
+    """One run of ansible-playbook or of the shell provisioner."""
 
     seconds: float
-    steps: int
-    trips: float
-    processor: float  # seconds of the controller
+    module_calls: int
+    ssh_calls: int  # with those of modules and of transfers
+    cores: Counter[str]  # see read_cores
+    steps: int = 0
+    processor: float = 0  # seconds of the controller
+
+
+class Growth(NamedTuple):
+    """Seconds with more agents: to deploy them, to run without changes, and to ping each machine."""
+
+    deployed: float
+    unchanged: float
+    ping: float
+
+
+def read_cores() -> Counter[str]:
+    """Return how many seconds all cores together have spent in each state since the boot."""
+    ticks = Path("/proc/stat").read_text().split()[1:9]
+    user, nice, system, idle, disk, irq, softirq, stolen = (int(tick) / os.sysconf("SC_CLK_TCK") for tick in ticks)
+    return Counter(busy=user + nice + system + irq + softirq, idle=idle, disk=disk, stolen=stolen)
+
+
+def read_cache_size() -> int:
+    return sum(path.stat().st_size for path in CACHE.rglob("*") if path.is_file())
 
 
 def read_processor_time() -> float:
@@ -124,19 +158,22 @@ class Bench:
         inventory["all"]["vars"] |= yaml.safe_load((LOCAL.parent / "group_vars/all/cluster.yml").read_text())
         inventory["all"]["vars"]["aurora_cluster_packages"] = {"directory": str(ROOT / ".cache/packages")}
         inventory["all"]["vars"]["aurora_cluster_security"] = "tls"
-        # With the sample's template, each empty task would load all our filters, which `site` loads once.
+        self.secrets = directory / "secrets"
+        inventory["all"]["vars"]["aurora_cluster_secrets_directory"] = str(self.secrets)
+        # With the sample's template, each `ping` would load all our filters, which `site` loads once.
         inventory["all"]["vars"]["instances_local_subnet"] = local_subnet(CLUSTER)
         self.base = directory / "local.yml"
         self.base.write_text(yaml.safe_dump(inventory))
         self.directory, self.inventories = directory, [self.base]
         self.calls = directory / "calls"
-        ssh = directory / "ssh"
-        ssh.write_text(f'#!/bin/sh\necho >>{self.calls}\nexec ssh "$@"\n')
-        ssh.chmod(0o755)
+        for program in ("ssh", "sftp"):
+            (directory / program).write_text(COUNTER.format(calls=self.calls, program=program))
+            (directory / program).chmod(0o755)
         self.environment = {
             **os.environ,
             "CLUSTER": CLUSTER,
-            "ANSIBLE_SSH_EXECUTABLE": str(ssh),
+            "ANSIBLE_SSH_EXECUTABLE": str(directory / "ssh"),
+            "ANSIBLE_SFTP_EXECUTABLE": str(directory / "sftp"),
             "ANSIBLE_DISPLAY_SKIPPED_HOSTS": "true",
             "ANSIBLE_STDOUT_CALLBACK": "ansible.builtin.default",
         }
@@ -144,7 +181,7 @@ class Bench:
     def play(self, *playbooks: str | Path) -> Run:
         self.calls.write_text("")
         inventories = [word for path in self.inventories for word in ("-i", str(path))]
-        began, used = time.monotonic(), read_processor_time()
+        began, used, cores = time.monotonic(), read_processor_time(), read_cores()
         done = subprocess.run(
             ["ansible-playbook", *inventories, *map(str, playbooks)],
             cwd=ROOT,
@@ -156,19 +193,34 @@ class Bench:
         seconds = time.monotonic() - began
         if done.returncode:
             raise SystemExit(done.stdout[-5000:] + done.stderr[-2000:])
-        machines = len(re.findall(r"^\S+ +: ok=", done.stdout, re.MULTILINE))
+        calls = self.calls.read_text().split()
         steps = len(re.findall(r"^(?:PLAY|TASK) \[", done.stdout, re.MULTILINE))
-        return Run(seconds, steps, len(self.calls.read_text()) / machines, read_processor_time() - used)
+        return Run(
+            seconds, calls.count("module"), len(calls), read_cores() - cores, steps, read_processor_time() - used
+        )
+
+    def destroy(self) -> None:
+        """Remove the machines and their secrets, and go back to six machines in the inventory."""
+        self.play("playbooks/destroy.yml")
+        shutil.rmtree(self.secrets, ignore_errors=True)
+        self.inventories = [self.base]
+
+    def provision(self) -> float:
+        """Make the missing machines, and return the seconds that this takes."""
+        seconds = self.play("playbooks/provision.yml").seconds
+        # Otherwise, the first flush of a provisioner would pay for writing the machines.
+        subprocess.run(["sync", "--file-system", STATE], check=True)
+        return seconds
 
     def machines(self) -> float:
         """Make six new machines, with nothing on them. Return the seconds that this takes."""
-        self.play("playbooks/destroy.yml")
-        return self.play("playbooks/provision.yml").seconds
+        self.destroy()
+        return self.provision()
 
-    def shell(self, packages: dict[str, set[str]]) -> float:
-        """Seconds that the shell provisioner takes to give each machine its role and its packages."""
+    def shell(self, packages: dict[str, set[str]]) -> Run:
+        """Let the shell provisioner give each machine its role and its packages."""
         before = list_packages()
-        began = time.monotonic()
+        began, cores, calls = time.monotonic(), read_cores(), 0
         names = re.findall(r"^Host (\S+)\n\s+HostName (\S+)", (STATE / "ssh_config").read_text(), re.MULTILINE)
         hosts = "".join(f"{address} {name}\n" for name, address in names)
         # The directory keeps older versions, and the playbooks install the newest.
@@ -178,27 +230,29 @@ class Bench:
             added = sorted(packages[name] - before[name])
             if ours := [files[package] for package in added if package in files]:
                 subprocess.run(["scp", "-q", "-F", STATE / "ssh_config", *ours, f"{name}:/tmp"], check=True)
+                calls += 1
             wanted = [f"/tmp/{files[package].name}" if package in files else package for package in added]
             run_script(
                 name, f"echo '{hosts}' >>/etc/hosts\n{(ROOT / 'tests/bench/provision.sh').read_text()}", role, *wanted
             )
-        seconds = time.monotonic() - began
+            calls += 1
+        run = Run(time.monotonic() - began, 0, calls, read_cores() - cores)
         if differing := {
             name: found ^ packages[name] for name, found in list_packages().items() if found != packages[name]
         }:
             raise SystemExit(f"Only one of the two provisioners installed these packages: {differing}")
-        return seconds
+        return run
 
     def make_up(self) -> float:
-        self.play("playbooks/destroy.yml")
+        self.destroy()
         began = time.monotonic()
         subprocess.run(["make", "up", f"CLUSTER={CLUSTER}"], cwd=ROOT, stdout=subprocess.DEVNULL, check=True)
         return time.monotonic() - began
 
-    def empty(self, tasks: int) -> Run:
-        """A playbook that asks every machine so often, and does nothing."""
-        playbook = self.directory / "empty.yml"
-        play = {"hosts": "aurora_cluster", "gather_facts": False, "tasks": [{"ansible.builtin.ping": {}}] * tasks}
+    def ping(self) -> Run:
+        """Run a playbook that asks each machine once, and does nothing."""
+        playbook = self.directory / "ping.yml"
+        play = {"hosts": "aurora_cluster", "gather_facts": False, "tasks": [{"ansible.builtin.ping": {}}]}
         playbook.write_text(json.dumps([play]))
         return self.play(playbook)
 
@@ -214,121 +268,143 @@ class Bench:
         self.inventories = [self.base, path]
 
 
-def spread(values: Iterable[float]) -> str:
-    """Return " (11.9-12.8)", or nothing for a single value."""
+def show_seconds(values: Iterable[float]) -> str:
+    """Return the median and the range, as in "12.3 s (11.9-12.8)"."""
     found = sorted(values)
-    return f" ({found[0]:.1f}-{found[-1]:.1f})" if len(found) > 1 else ""
+    spread = f" ({found[0]:.1f}-{found[-1]:.1f})" if len(found) > 1 else ""
+    return f"{statistics.median_high(found):.1f} s{spread}"
 
 
 def pick_middle(runs: Iterable[Run]) -> tuple[Run, str]:
-    """Return the middle run and "12.3 s (11.9-12.8)"."""
-    found = sorted(runs)
-    chosen = found[len(found) // 2]
-    return chosen, f"{chosen.seconds:.1f} s{spread(run.seconds for run in found)}"
+    """Return the run with the median time, and the times as show_seconds has them."""
+    found = sorted(runs, key=lambda run: run.seconds)
+    return found[len(found) // 2], show_seconds(run.seconds for run in found)
 
 
-def measure_unchanged(bench: Bench, repeats: int) -> list[Row]:
+def show_calls(run: Run) -> str:
+    return f"{run.module_calls} module calls, {run.ssh_calls} ssh calls"
+
+
+def show_cores(run: Run) -> str:
+    return "busy {busy:.0f} s, waiting for the disk {disk:.0f} s, idle {idle:.0f} s, stolen {stolen:.0f} s".format_map(
+        run.cores
+    )
+
+
+def measure_unchanged(bench: Bench, runs: int) -> list[Row]:
     """The three kinds of run take turns, so that all meet the same load."""
-    trips = round(bench.play("site.yml").trips)
-    rounds = [
-        (bench.play("site.yml"), bench.play("site.yml", "--check"), bench.empty(trips)) for _time in range(repeats)
-    ]
-    (same, said_same), (check, said_check), (empty, said_empty) = map(pick_middle, zip(*rounds, strict=True))
+    bench.play("site.yml")
+    rounds = [(bench.play("site.yml"), bench.play("site.yml", "--check"), bench.ping()) for _time in range(runs)]
+    (same, said_same), (check, said_check), (ping, said_ping) = map(pick_middle, zip(*rounds, strict=True))
+    processor = f"{same.processor:.1f} s", f"÷ `ping`: {same.processor / ping.processor:.2f}"
     return [
-        (EMPTY_TASKS, said_empty, ""),
-        ("Run without changes", said_same, f"÷ empty tasks: {same.seconds / empty.seconds:.2f}"),
-        (
-            SAME_PROCESSOR,
-            f"{same.processor:.1f} s",
-            f"÷ empty tasks: {same.processor / empty.processor:.2f}",
-        ),
-        (SAME_STEPS, f"{same.steps} and {same.trips:.0f}", ""),
-        ("`--check` without changes", said_check, f"÷ empty tasks: {check.seconds / empty.seconds:.2f}"),
+        Row("`ping`", said_ping),
+        Row("Run without changes", f"{said_same}; {show_calls(same)}", f"÷ `ping`: {same.seconds / ping.seconds:.2f}"),
+        Row("`--check` without changes", said_check, f"÷ `ping`: {check.seconds / ping.seconds:.2f}"),
+        Row("Without changes: the controller's processor time", *processor, is_detail=True),
+        Row("Without changes: plays and tasks", str(same.steps), is_detail=True),
     ]
 
 
-def measure_job(repeats: int) -> Row:
-    running, listing = map(statistics.median, zip(*(time_job() for _time in range(repeats)), strict=True))
-    return "From `aurora job create` to RUNNING", f"{running:.1f} s", f"÷ `aurora job list`: {running / listing:.1f}"
+def measure_job(runs: int) -> Row:
+    running, listing = map(statistics.median_high, zip(*(time_job() for _time in range(runs)), strict=True))
+    return Row(
+        "From `aurora job create` to RUNNING", f"{running:.1f} s", f"÷ `aurora job list`: {running / listing:.1f}"
+    )
+
+
+def grow(bench: Bench, count: int) -> Growth:
+    bench.agents(count)
+    bench.provision()
+    return Growth(bench.play("site.yml").seconds, bench.play("site.yml").seconds, bench.ping().seconds)
+
+
+def list_turns(runs: int) -> list[str]:
+    """Return the provisioners in their order. Each round has both, in the opposite order of the round before."""
+    turns: list[str] = []
+    for number in range(runs):
+        turns += (SHELL, OURS) if number % 2 else (OURS, SHELL)
+    return turns
+
+
+def describe_deployments(ours: Sequence[Run], shells: Sequence[Run]) -> list[Row]:
+    (first, said_first), (shell, said_shell) = pick_middle(ours), pick_middle(shells)
+    ratio = f"÷ shell provisioner: {first.seconds / shell.seconds:.2f}"
+    return [
+        Row("Shell provisioner, six machines", f"{said_shell}; {show_calls(shell)}"),
+        Row("First deployment, the same machines", f"{said_first}; {show_calls(first)}", ratio),
+        Row("Shell provisioner: the cores", show_cores(shell), is_detail=True),
+        Row("First deployment: the cores", show_cores(first), is_detail=True),
+        Row("First deployment: the controller's processor time", f"{first.processor:.1f} s", is_detail=True),
+        Row("First deployment: plays and tasks", str(first.steps), is_detail=True),
+    ]
+
+
+def describe_growth(growths: dict[int, list[Growth]]) -> list[Row]:
+    """growths: the number of agents -> each run that has grown to that number."""
+    rows, added, medians = [], [], []
+    before = 2
+    for count, runs in growths.items():
+        deployed, unchanged, ping = map(show_seconds, zip(*runs, strict=True))
+        then = f"then without changes: {unchanged}; `ping`: {ping}"
+        rows.append(Row(f"{count - before} more agents, {count} in all", deployed, then))
+        added.append(count - before)
+        medians.append(Growth(*map(statistics.median_high, zip(*runs, strict=True))))
+        before = count
+    if len({*added}) > 1:
+        new = statistics.linear_regression(added, [each.deployed for each in medians]).slope
+        more = statistics.linear_regression([*growths], [each.unchanged for each in medians]).slope
+        least = statistics.linear_regression([*growths], [each.ping for each in medians]).slope
+        then = f"in a run without changes: {more:.2f} s; `ping`: {least:.2f} s"
+        rows.append(Row("Each further agent", f"{new:.2f} s", then))
+    return rows
 
 
 def measure(bench: Bench, options: argparse.Namespace) -> list[Row]:
-    firsts, shells, creations = [], [], []
-    for _number in range(options.runs):
-        creations.append(bench.machines())
-        firsts.append(bench.play("site.yml"))
+    # One run of each provisioner fills the caches, and counts for no median.
+    bench.machines()
+    cached = read_cache_size()
+    cold = bench.play("site.yml")
+    warm_up = f"{cold.seconds:.1f} s; the package cache grew by {(read_cache_size() - cached) / 1e6:.0f} MB"
     packages = list_packages()
-    rows = [
-        *measure_unchanged(bench, options.repeats),
-        measure_job(options.repeats),
-        *measure_growth(bench, options.agents),
-    ]
-    print(*rows, sep="\n", flush=True)
-    bench.play("playbooks/destroy.yml")
-    bench.inventories = [bench.base]
-    for _number in range(options.runs):
+    rows = [*measure_unchanged(bench, options.runs), measure_job(options.runs)]
+    bench.machines()
+    bench.shell(packages)
+
+    ours, shells, creations = [], [], []
+    growths: dict[int, list[Growth]] = {count: [] for count in options.agents}
+    for turn in list_turns(options.runs):
         creations.append(bench.machines())
-        shells.append(bench.shell(packages))
-    (first, said_first), shell = pick_middle(firsts), statistics.median(shells)
+        if turn == SHELL:
+            shells.append(bench.shell(packages))
+            continue
+        ours.append(bench.play("site.yml"))
+        for count, runs in growths.items():
+            runs.append(grow(bench, count))
+    rows = [*describe_deployments(ours, shells), *rows, *describe_growth(growths)]
+    rows.append(Row("The deployment that warms the caches", warm_up, is_detail=True))
+    print(*rows, sep="\n", flush=True)
     if not options.without_up:
-        up, plain = bench.make_up(), statistics.median(creations) + shell
+        bench.make_up()  # it also installs HAProxy, which the cache lacks so far
+        ups = [bench.make_up() for _time in range(options.runs)]
+        ratio = statistics.median_high(ups) / (statistics.median_high(creations) + pick_middle(shells)[0].seconds)
         rows.append(
-            ("`make up`", f"{up:.0f} s", f"÷ creating the machines and the shell provisioner: {up / plain:.2f}")
-        )
-    return [
-        ("Shell provisioner, six machines", f"{shell:.1f} s{spread(shells)}", ""),
-        ("First deployment, the same machines", said_first, f"÷ shell provisioner: {first.seconds / shell:.2f}"),
-        (FIRST_STEPS, f"{first.steps} and {first.trips:.0f}", ""),
-        *rows,
-    ]
-
-
-def measure_growth(bench: Bench, counts: list[int]) -> list[Row]:
-    rows: list[Row] = []
-    before, points = 2, []
-    for count in counts:
-        bench.agents(count)
-        bench.play("playbooks/provision.yml")
-        grown = bench.play("site.yml").seconds
-        again, said = pick_middle(bench.play("site.yml") for _time in range(3))
-        nothing, _said = pick_middle(bench.empty(round(again.trips)) for _time in range(3))
-        points.append((count, count - before, grown, again.seconds, nothing.seconds))
-        rows.append(
-            (
-                f"{count - before} more agents, {count} in all",
-                f"{grown:.0f} s",
-                f"then without changes: {said}; empty tasks: {nothing.seconds:.1f} s",
-            )
-        )
-        before = count
-    if len(points) > 1:
-        counts, added, deployed, unchanged, nothings = zip(*points, strict=True)
-        new, more, least = (
-            statistics.linear_regression(agents, seconds).slope
-            for agents, seconds in ((added, deployed), (counts, unchanged), (counts, nothings))
-        )
-        rows.append(
-            (
-                "Each further agent",
-                f"{new:.2f} s",
-                f"in a run without changes: {more:.2f} s; empty tasks: {least:.2f} s",
-            )
+            Row("`make up`", show_seconds(ups), f"÷ creating the machines and the shell provisioner: {ratio:.2f}")
         )
     return rows
 
 
-def write_sections(rows: list[Row]) -> None:
+def write_sections(rows: list[Row], runs: int) -> None:
     head = ("What", "Figure", "Ratio")
-    details = [row for row in rows if row[0] in (FIRST_STEPS, EMPTY_TASKS, SAME_PROCESSOR, SAME_STEPS)]
-    others = [row for row in rows if row not in details]
-    write_section("Deployment", __file__, SECTION.format(table=format_table(head, others)))
-    write_section("Details of the deployment", __file__, DETAILS.format(table=format_table(head, details)))
+    table = format_table(head, [row[:3] for row in rows if not row.is_detail])
+    write_section("Deployment", __file__, SECTION.format(table=table, cores=os.cpu_count(), runs=runs))
+    table = format_table(head, [row[:3] for row in rows if row.is_detail])
+    write_section("Details of the deployment", __file__, DETAILS.format(table=table))
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description="Measure a cluster on this computer.")
-    parser.add_argument("--runs", type=int, default=1, help="first deployments")
-    parser.add_argument("--repeats", type=int, default=5, help="runs without changes, and jobs")
+    parser.add_argument("--runs", type=int, default=3, choices=[1, 3, 5], help="runs of which a time is the median")
     parser.add_argument("--without-up", action="store_true", help="leave out `make up`")
     parser.add_argument("--agents", type=int, nargs="*", default=[4, 8], help="how many agents to grow to")
     arguments = parser.parse_args()
@@ -337,8 +413,8 @@ def main() -> None:
         try:
             rows = measure(bench, arguments)
         finally:
-            bench.play("playbooks/destroy.yml")
-    write_sections(rows)
+            bench.destroy()
+    write_sections(rows, arguments.runs)
 
 
 if __name__ == "__main__":
