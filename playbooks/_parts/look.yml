@@ -78,7 +78,7 @@
         __aurora_cluster_locks: "{{ __changes or __refusals | length > 0 or __team_writers | length > 0 }}"
       run_once: true
 
-# A task that every machine skips takes as long as one that is done.
+# A task that every machine skips takes as long as a task that runs.
 - name: Lock the cluster and refuse changes that would cause data loss
   hosts: "{{ hostvars | default({}) | aurora.cluster._lock_hosts(groups, '__aurora_cluster_locks') }}"
   gather_facts: false
