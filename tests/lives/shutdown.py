@@ -1,0 +1,61 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""An orderly shutdown without a drain, while the shapes of shapes.sh run."""
+
+from __future__ import annotations
+
+import time
+
+from outages.cluster import Failed
+
+from . import jobs
+from .life import Life
+
+SHAPES = ("plain", "queue", "batch", "list", "hanging", "once")
+LONGEST_DELAY = 5  # seconds from the stop of a task's scope to the SIGTERM of a plain program
+WHOLE_LINE = len("/srv/shop/customers/000001")
+
+
+def wait_for_starts(life: Life, count: int) -> None:
+    for shape in SHAPES:
+        life.wait_for(f"[ $(wc -l <{jobs.DIRECTORY}/{shape}.up) -ge {count} ]", f"start {count} of the job {shape}")
+
+
+def read_lines(life: Life, file: str) -> list[str]:
+    return life.shell(f"cat {jobs.DIRECTORY}/{file} || true").split()
+
+
+def find_stop_of_scope(life: Life, shape: str) -> float:
+    journal = "journalctl --boot=-1 --output=short-unix _PID=1"
+    return float(life.shell(f"{journal} | grep 'Stopping thermos-.*life_{shape}'").split()[0])
+
+
+def list_losses(life: Life) -> list[str]:
+    losses = []
+    if len(loaded := read_lines(life, "loaded")) != 20:
+        losses.append(f"the loader got {len(loaded)} of the 20 lines that its consumer wrote after SIGTERM")
+    if len(batched := read_lines(life, "batched")) < 28:
+        losses.append(f"the reader of a slow writer stored {len(batched)} of 28 rows")
+    if cut := [line for line in read_lines(life, "handled") if len(line) != WHOLE_LINE]:
+        losses.append(f"the worker got half a line: {cut}")
+    if read_lines(life, "network")[:1] != ["1"]:
+        losses.append("the network stopped before the task")
+    delay = float(read_lines(life, "signalled")[0]) - find_stop_of_scope(life, "plain")
+    life.note(f"a plain program got SIGTERM after {delay:.1f} s")
+    if delay > LONGEST_DELAY:
+        losses.append(f"a plain program got SIGTERM after {delay:.1f} s")
+    if not life.find_failure("journalctl --boot=-1 _PID=1 | grep 'thermos-.*timed out'"):
+        losses.append("a task held the shutdown until systemd killed it")
+    return losses
+
+
+def shut_down_under_pipelines(life: Life) -> None:
+    for shape in SHAPES:
+        jobs.submit_job(life, "job create", shape)
+    wait_for_starts(life, 1)
+    began = time.monotonic()
+    life.reboot()
+    life.note(f"the reboot took {time.monotonic() - began:.0f} s")
+    if losses := list_losses(life):
+        raise Failed("; ".join(losses))
+    wait_for_starts(life, 2)
+    life.shell(f"printf '{jobs.PREFIX}%s\\n' {' '.join(SHAPES)} | xargs -n1 -P6 aurora job killall --no-batching")
