@@ -316,6 +316,9 @@ def main() -> None:
             module.exit_json(changed=True)
         if wanted["state"] == "begun":
             running = services.list_running(module.run_command)
+            unit = boot_unit.BootUnit()
+            if codename and os.path.islink(unit.link):  # that of 1.4 closes an ordering cycle after the upgrade
+                unit.install_files({}, check_mode=False)
             steps.begin(upgrade, codename)
             write_note(services=sorted({*running, *read_note()["services"]}))
         elif wanted["state"] == "draining":

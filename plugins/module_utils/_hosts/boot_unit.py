@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Install, inspect and remove the unit that runs boot.py after cloud-init has rewritten the hosts file.
 
-One unit serves all blocks of a machine. It leaves with the last block.
+One unit serves all blocks of a machine. It leaves with the last block. Its twin runs the same program earlier, which one unit cannot do without a cycle.
 """
 
 from __future__ import annotations
@@ -17,6 +17,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.aurora.cluster.plugins.module_utils._components import UNIT_OF
 from ansible_collections.aurora.cluster.plugins.module_utils._durable import sync_directory, write_file
 from ansible_collections.aurora.cluster.plugins.module_utils._hosts import boot, rewriters
 from ansible_collections.aurora.cluster.plugins.module_utils._hosts.blocks import OURS
@@ -26,6 +27,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._paths import delet
 NAME = "aurora-cluster-hosts"
 DIRECTORY = f"var/lib/{NAME}"
 UNIT = f"etc/systemd/system/{NAME}.service"
+EARLY_UNIT = f"etc/systemd/system/{NAME}-early.service"
 LINK = f"etc/systemd/system/multi-user.target.wants/{NAME}.service"
 RULES = ("format", "loopback", "on_conflict", "adopt")
 # boot.py, and the files of the collection that it imports.
@@ -34,28 +36,35 @@ PROGRAM = [f"_hosts.{name}" for name in ("boot", "blocks", "entries", "lines", "
 PROGRAM += ["_durable", "_text_file"]
 
 # Without the header of _ownership.py, which would make it one of the daemons that have to run.
-UNIT_TEXT = f"""\
+TEMPLATE = f"""\
 # aurora.cluster.hosts writes this file, and aurora.cluster.hosts_absent removes it.
 [Unit]
 Description=Names of the Aurora cluster in {HOSTS}
 # With the default dependencies, an early service that waits for the network would close a cycle.
 DefaultDependencies=no
-RequiresMountsFor=/{DIRECTORY}
-# The stage that writes the file is cloud-init.service on Debian 12, and cloud-init-network.service on Debian 13.
-After=systemd-remount-fs.service cloud-init.service cloud-init-network.service
-# The daemons wait for network-online.target, and a run waits for ssh. Neither requires this unit.
-Before=network-online.target ssh.service shutdown.target
+Before=shutdown.target
 Conflicts=shutdown.target
+{{order}}
 
 [Service]
 Type=oneshot
 TimeoutStartSec=120
 WorkingDirectory=/{DIRECTORY}
 ExecStart=/usr/bin/python3 -BES -m {PACKAGE}._hosts.boot {HOSTS}
-
-[Install]
-WantedBy=multi-user.target
 """
+ORDER = f"""\
+RequiresMountsFor=/{DIRECTORY}
+# After an upgrade to Debian 13, an old init script runs cloud-init again, as cloud-init.service and after network-online.target.
+Wants={NAME}-early.service
+After={NAME}-early.service systemd-remount-fs.service cloud-init.service cloud-init-network.service
+# A run waits for ssh. None of these requires this unit.
+Before=ssh.service {" ".join(UNIT_OF)}"""
+EARLY_ORDER = f"""\
+# For other units that need the names. This target follows cloud-init's own stage, but not that of an old init script.
+After=systemd-remount-fs.service cloud-config.target
+Before=network-online.target
+ConditionPathIsDirectory=/{DIRECTORY}"""
+UNIT_TEXT = TEMPLATE.format(order=ORDER) + "\n[Install]\nWantedBy=multi-user.target\n"
 
 
 def select_rules(options: Mapping[str, Any]) -> dict[str, Any]:
@@ -80,6 +89,7 @@ class BootUnit:
     def __init__(self, root: str = "/") -> None:
         self.root = root
         self.directory, self.unit, self.link = (os.path.join(root, path) for path in (DIRECTORY, UNIT, LINK))
+        self.early_unit = os.path.join(root, EARLY_UNIT)
 
     def locate_record(self, block: str) -> str:
         return os.path.join(self.directory, boot.RECORDS, f"{block}.json")
@@ -100,7 +110,7 @@ class BootUnit:
         files = {}
         for name in PROGRAM:
             files[f"{package}/{name.replace('.', '/')}.py"] = inspect.getsource(sys.modules[f"{PACKAGE}.{name}"])
-        return {**files, self.unit: UNIT_TEXT}
+        return {**files, self.early_unit: TEMPLATE.format(order=EARLY_ORDER), self.unit: UNIT_TEXT}
 
     def list_outdated(self, files: Mapping[str, str]) -> list[str]:
         outdated = [path for path, text in files.items() if read(path) != text.encode()]
@@ -129,8 +139,11 @@ class BootUnit:
     def keep_block(self, content: bytes, options: Mapping[str, Any], check_mode: bool) -> list[str]:
         """Let the next boot restore a block as `content` has it. Return the paths that change."""
         record = boot.Record(entries=cut_entries(content, options["block"]) or "", rules=select_rules(options))
-        files = {self.locate_record(options["block"]): format_record(record)}
-        files.update(self.compose_files())
+        return self.install_files({self.locate_record(options["block"]): format_record(record)}, check_mode)
+
+    def install_files(self, records: Mapping[str, str], check_mode: bool) -> list[str]:
+        """Write these records, and today's program and units. Return the paths that change."""
+        files = {**records, **self.compose_files()}
         outdated = self.list_outdated(files)
         for path in outdated if not check_mode else []:
             make_directories(os.path.dirname(path))
@@ -160,4 +173,5 @@ class BootUnit:
     def forget_block(self, module: AnsibleModule, block: str) -> list[str]:
         """Remove the record of a block, and the unit with the last record. Return the paths that change."""
         is_last = self.list_recorded() in ([], [block])
-        return delete(module, [self.link, self.unit, self.directory] if is_last else [self.locate_record(block)])
+        everything = [self.link, self.unit, self.early_unit, self.directory]
+        return delete(module, everything if is_last else [self.locate_record(block)])
