@@ -47,7 +47,7 @@ BAD_SOURCE = (
 RENAMED = re.compile(r"changed its '\w+' value from")
 ACCEPT_RENAMED = "If you expect this change, run `apt-get update --allow-releaseinfo-change` on the machine. Then run the same command again."
 FRONTEND_LOCK = "/var/lib/dpkg/lock-frontend"
-POLICY = "/usr/sbin/policy-rc.d"
+POLICY, SAVED = "/usr/sbin/policy-rc.d", ".aurora-cluster"
 NO_STARTS = "#!/bin/sh\n# aurora.cluster is installing packages.\nexit 101\n"
 # In the table of `apt-cache policy`: " *** 1.0 500" is a version with its priority, and the lines below it are its sources.
 VERSION = re.compile(r"^ (?:\*\*\*|   ) (\S+) (-?\d+).*\n((?: {6,}.*\n?)*)", re.MULTILINE)
@@ -93,18 +93,26 @@ def prevent_starts() -> Iterator[None]:
     # The policy would also apply to an installation that is running now.
     while is_locked(FRONTEND_LOCK) and time.monotonic() < until:
         time.sleep(PAUSE)
-    saved = f"{POLICY}.aurora-cluster"
     if os.path.lexists(POLICY) and read(POLICY) != NO_STARTS:
-        os.replace(POLICY, saved)
+        os.replace(POLICY, POLICY + SAVED)
     try:
         write_file(POLICY, NO_STARTS, 0o755)
         yield
     finally:
-        if os.path.lexists(saved):
-            os.replace(saved, POLICY)
-        elif os.path.exists(POLICY):
-            os.remove(POLICY)
-        sync_installation()
+        restore_policy()
+
+
+def restore_policy() -> None:
+    if os.path.lexists(POLICY + SAVED):
+        os.replace(POLICY + SAVED, POLICY)
+    elif os.path.exists(POLICY):
+        os.remove(POLICY)
+    sync_installation()
+
+
+def is_policy_left(run: Callable) -> bool:
+    """Return whether an interrupted installation has left its policy, and no installation needs that policy any more."""
+    return read(POLICY) == NO_STARTS and not is_locked(FRONTEND_LOCK) and not Apt(run).is_interrupted()
 
 
 def sync_installation() -> None:

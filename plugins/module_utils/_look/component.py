@@ -9,6 +9,7 @@ import time
 from dataclasses import asdict
 
 from ansible_collections.aurora.cluster.plugins.module_utils import _job_roles
+from ansible_collections.aurora.cluster.plugins.module_utils._apt.calls import is_policy_left
 from ansible_collections.aurora.cluster.plugins.module_utils._apt.programs import find_missing_programs
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.module_utils._look import (
@@ -53,6 +54,7 @@ def _add_programs(run: look.Run, params: dict, seen: dict) -> None:
     missing, ours = find_missing_programs(run, seen["packages"]), list_recorded_packages()
     seen["damaged_packages"] = missing
     seen["missing_programs"] = [path for name in missing if name in ours for path in missing[name]]
+    seen["left_policy"] = is_policy_left(run)
     schedules = params["component"] == "aurora_scheduler"
     seen["program"] = scheduler_program.started_by(f"{look.UNITS}/aurora-scheduler.service") if schedules else ""
     seen["kind"] = scheduler_program.of_program(seen["program"]) if seen["program"] else ""

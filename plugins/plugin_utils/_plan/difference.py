@@ -114,6 +114,8 @@ def differences(seen: dict) -> list[str]:
         found.append(f"changed: {', '.join(sorted(files))}")
     if change := get_mounts(seen).change:
         found.append(change)
+    if seen.get("left_policy"):
+        found.append("will remove the policy-rc.d of an interrupted installation")
     return found + seen.get("job_roles", {}).get("changes", [])
 
 
@@ -128,7 +130,9 @@ def runs_on(seen: dict) -> bool:
 
 def is_harmless(seen: dict) -> bool:
     """Return whether only such files differ that need no canary."""
-    return set(seen["differs"]) <= HARMLESS and not differences({**seen, "differs": {}, "mounts": {}})
+    return set(seen["differs"]) <= HARMLESS and not differences(
+        {**seen, "differs": {}, "mounts": {}, "left_policy": False}
+    )
 
 
 def down(seen: dict) -> list[str]:

@@ -75,7 +75,7 @@ TASKS = {
 }
 # File -> why its code may overwrite or remove.
 CODE = {
-    "module_utils/_apt/calls.py": "its own policy-rc.d during one call; the user's file is restored",
+    "module_utils/_apt/calls.py": "its own policy-rc.d, also that of an interrupted call; the user's file is restored",
     "module_utils/_data_directories.py": STATE,
     "module_utils/_durable.py": "its callers are listed here",
     "module_utils/_hosts/boot_unit.py": NAMED,

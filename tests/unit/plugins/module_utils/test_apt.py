@@ -4,6 +4,8 @@
 from __future__ import annotations
 
 import fcntl
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -94,6 +96,26 @@ def test_daemons_do_not_start_and_the_policy_of_the_machine_comes_back(machine):
     policy.write_text(calls.NO_STARTS)
     packages.install(machine.apt, ["tool"])
     assert [path.read_text() for path in policy.parent.iterdir()] == ["of the machine"]
+
+
+def test_a_policy_is_left_only_with_our_text_and_without_an_installation(machine):
+    policy = Path(calls.POLICY)
+    assert not calls.is_policy_left(run_command)
+    policy.write_text(f"{calls.NO_STARTS}# with the user's line\n")
+    assert not calls.is_policy_left(run_command)
+    policy.write_text(calls.NO_STARTS)
+    assert calls.is_policy_left(run_command)
+
+    hold = f"import fcntl; lock = open({calls.FRONTEND_LOCK!r}, 'w'); fcntl.lockf(lock, fcntl.LOCK_EX); print(flush=True); input()"
+    with subprocess.Popen([sys.executable, "-c", hold], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as holder:
+        holder.stdout.readline()
+        assert not calls.is_policy_left(run_command)
+        holder.communicate(b"\n")
+
+    machine.publish("main", ("tool", "1", "", "false"))
+    with pytest.raises(Failed):
+        machine.apt.get("install", "--assume-yes", "tool")
+    assert not calls.is_policy_left(run_command)
 
 
 def test_versions_follow_the_pins(machine):
