@@ -11,7 +11,7 @@ from layouts.cluster import Cluster
 from layouts.inventories import Layout
 from layouts.runs import CONFIRM, Run
 
-RECORDS = "/var/lib/aurora-cluster-installed/mounts"
+RECORDS = "/etc/aurora-cluster-mounts /var/lib/aurora-cluster-installed/mounts"
 CHECKS = "/etc/systemd/system/*.service.d/aurora-cluster-mounts.*"
 UNITS = "zookeeper mesos-master mesos-agent aurora-scheduler"
 DIRECTORIES = {
@@ -88,7 +88,7 @@ def test_the_others_are_repaired_meanwhile_and_an_empty_disk_is_filled(empty_net
     cluster.run_command("zk1", f"rm -r {RECORDS} {CHECKS}")
     cluster.run("site", "--limit !zk3 --skip-tags verify")  # the last check would wait for zk3
     cluster.run_command("zk2", "systemctl is-active zookeeper")
-    cluster.run_command("zk1", f"test -s {RECORDS}/zookeeper")
+    cluster.run_command("zk1", f"for records in {RECORDS}; do test -s $records/zookeeper || exit; done")
 
     cluster.run_command("zk3", "mount -t tmpfs tmpfs /data")
     cluster.run("restart", reinit)

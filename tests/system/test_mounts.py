@@ -23,6 +23,7 @@ CLONE_NEWNS = 0x20000
 UNIT = Path("/etc/systemd/system/mesos-agent.service")
 DROP_INS = Path(f"{UNIT}.d")
 RECORD = Path("/var/lib/aurora-cluster-installed/mounts/mesos_slave")
+COPY = Path("/etc/aurora-cluster-mounts/mesos_slave")
 RIGHTS = {"owner": "root", "group": "root", "mode": "0755"}
 
 
@@ -173,7 +174,7 @@ def test_nothing_starts_or_is_written_until_the_mount_is_back(arrange, tmp_path)
     assert (seen["mounts"]["absent"], seen["state"]) == ([str(point)], None)
     assert try_start() == seen["mounts"]["refusal"] == deploy(directory)["msg"]
     assert f"{point} is not mounted" in try_start()
-    assert f"remove the file {RECORD}" in try_start()
+    assert f"remove the files {COPY} and {RECORD}" in try_start()
     assert list(point.rglob("*")) == beneath
 
     call("mount", "--move", tmp_path / "away", point)
@@ -255,6 +256,8 @@ def test_the_way_out_works(tmp_path):
     deploy(directory)
     call("umount", point)
     RECORD.unlink()
+    assert try_start()
+    COPY.unlink()
     assert not try_start()
     assert not look(directory)["mounts"]["refusal"]
     assert deploy(directory)["changed"]
@@ -269,7 +272,7 @@ def test_the_inventory_moves_the_directory_only_with_the_deployed_setting(tmp_pa
     assert look(new, deployed=old)["mounts"]["absent"] == [str(point)]
     assert look(new)["mounts"]["change"] == f"will wait for {new} before each start"
     deploy(new)
-    assert RECORD.read_text() == f"disk\t{new}\t{new}\n"
+    assert RECORD.read_text() == COPY.read_text() == f"disk\t{new}\t{new}\n"
 
 
 def test_a_daemon_that_serves_from_another_mount_updates_the_record(tmp_path):
@@ -290,6 +293,82 @@ def test_a_daemon_that_serves_from_another_mount_updates_the_record(tmp_path):
     assert not try_start()
 
 
+def store_state(directory):
+    (directory / "meta/slaves").mkdir(parents=True)
+    (directory / "meta/slaves/latest").symlink_to("S0")
+
+
+def change_link(base):
+    mount_disk(base / "new disk")
+    (base / "link").unlink()
+    (base / "link").symlink_to("new disk")
+
+
+def link_to_the_root_disk(base):
+    (base / "plain").mkdir()
+    (base / "old").rmdir()
+    (base / "old").symlink_to("plain")
+
+
+def mount_deeper(base):
+    mount_disk(base / "old/agent")
+
+
+@pytest.mark.parametrize("move", [change_link, link_to_the_root_disk, mount_deeper])
+def test_only_data_in_another_place_excuses_an_absent_mount(move, tmp_path):
+    mount_disk(tmp_path / "old")
+    (tmp_path / "link").symlink_to("old")
+    deploy(directory := tmp_path / "link/agent")
+    call("umount", tmp_path / "old")
+    move(tmp_path)
+    (directory / "lost+found").mkdir(parents=True)
+    assert try_start() == look(directory)["mounts"]["refusal"] == deploy(directory)["msg"]
+
+    store_state(directory)
+    assert not try_start()
+    assert not look(directory)["mounts"]["refusal"]
+    assert not run_module("data_absent", directories=[str(directory)], _ansible_check_mode=True).get("failed")
+    assert deploy(directory)["changed"]
+    assert not look(directory)["mounts"]["change"]
+
+
+@pytest.mark.parametrize("arrange", [on_a_disk, on_a_nested_mount, behind_a_link_to_an_awkward_name])
+def test_an_old_copy_beneath_the_mount_excuses_nothing(arrange, tmp_path):
+    directory, point = arrange(tmp_path)
+    deploy(directory)
+    call("umount", point)
+    store_state(directory)
+    bind(directory, directory)  # as an agent does
+    assert try_start() == look(directory)["mounts"]["refusal"] != ""
+
+
+@pytest.mark.parametrize("old_record", ["", "disk\t/proc\t/proc/agent\n"])
+def test_a_disk_at_var_lib_is_missed(old_record):
+    store_state(directory := Path("/var/lib/agent"))
+    if old_record:
+        RECORD.parent.mkdir(parents=True)
+        RECORD.write_text(old_record)
+    call("mount", "--move", "/var/lib", "/mnt")
+    mount_disk(Path("/var/lib"))
+    deploy(directory)
+    call("umount", "/var/lib")
+    # This hides the computer's own /var/lib, and is no mount at /var/lib.
+    mount_disk(Path("/var"))
+    call("cp", "--archive", "/mnt", "/var/lib")
+    assert "/var/lib is not mounted" in look(directory)["mounts"]["refusal"]
+    assert "/var/lib is not mounted" in try_start()
+
+
+def test_a_record_of_1_4_counts_until_a_run_copies_it(tmp_path):
+    directory, point = on_a_disk(tmp_path)
+    deploy(directory)
+    COPY.unlink()
+    assert deploy(directory)["written"] == [str(COPY)]
+    COPY.unlink()
+    call("umount", point)
+    assert try_start() == look(directory)["mounts"]["refusal"] != ""
+
+
 def test_a_disk_that_leaves_a_running_daemon_stays_in_the_record(tmp_path):
     (tmp_path / "disk/agent/meta").mkdir(parents=True)  # the copy from before the data moved to the disk
     directory, point = on_a_disk(tmp_path)
@@ -301,11 +380,12 @@ def test_a_disk_that_leaves_a_running_daemon_stays_in_the_record(tmp_path):
 
 
 @pytest.mark.parametrize("content", [b"", b"\n", b"\0" * 40, b"disk\t/data\t/data/ag", b"/data\n", b"\xff\t/a\t/b\n"])
-def test_a_damaged_record_is_not_taken_for_none(content, tmp_path):
+@pytest.mark.parametrize("record", [RECORD, COPY])
+def test_a_damaged_record_is_not_taken_for_none(record, content, tmp_path):
     directory, _point = on_a_disk(tmp_path)
     deploy(directory)
     (directory / "meta").mkdir()
-    RECORD.write_bytes(content)
+    record.write_bytes(content)
     assert try_start() == look(directory)["mounts"]["refusal"]
     assert "empty or unreadable" in try_start()
     assert look(directory, serves=True)["mounts"]["change"]
@@ -322,9 +402,9 @@ def test_the_check_goes_with_its_unit_and_the_record_stays_with_the_data(tmp_pat
 def test_the_record_and_the_check_survive_a_power_cut(tmp_path):
     directory, _point = on_a_disk(tmp_path)
     with power_cut.mount_disk() as disk:
-        for name, point in (("lib", Path("/var/lib")), ("units", UNIT.parent)):
+        for name, point in (("lib", Path("/var/lib")), ("units", UNIT.parent), ("copies", COPY.parent)):
             (disk.path / name).mkdir()
             bind(disk.path / name, point)
         deploy(directory)
-        assert len(disk.cut_power()) == 3
+        assert len(disk.cut_power()) == 4
         assert not disk.list_lost()

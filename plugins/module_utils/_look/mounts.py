@@ -42,21 +42,21 @@ def see_mounts(params: dict[str, Any], seen: dict[str, Any]) -> Mounts:
     if not state:
         return Mounts()
     units = [daemon["unit"] for daemon in params["daemons"] if {*daemon["files"]} & {*state["directories"]}]
-    mounts, path = Mounts(units), record.locate_record(params["component"])
+    mounts, component = Mounts(units), params["component"]
     serves = bool(units) and seen["daemons"][units[0]]["active"]
     if params["ask"]:
         serves = serves and bool(seen["answer"] and seen["answer"]["healthy"])
-    entries = record.read_record(path)
+    entries = record.read_record(component)
     if entries is None and not (serves and seen["state"]):
-        mounts.refusal = f"{record.UNREADABLE.format(record=path)} {record.REWRITE}"
+        mounts.refusal = record.name_records(record.UNREADABLE, component)
         return mounts
     # Also the deployed directories: without its disk a member has no state, so the plan would let the inventory move it.
-    absent = record.list_absent(entries or [], [*seen["directories"], *state["directories"]])
+    absent = record.list_absent(entries or [], [*seen["directories"], *state["directories"]], component)
     needed = [entry for entry in absent if not (serves and _has_left(entry, units[0], state["patterns"]))]
     if needed:
         mounts.absent = sorted({entry.point for entry in needed})
-        mounts.refusal = record.explain_absent(needed, path)
+        mounts.refusal = record.explain_absent(needed, component)
     else:
         mounts.left = sorted({entry.point for entry in absent})
-        mounts.change = _describe_change(params["component"], units, state["directories"])
+        mounts.change = _describe_change(component, units, state["directories"])
     return mounts

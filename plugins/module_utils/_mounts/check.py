@@ -13,6 +13,7 @@ import os
 from collections.abc import Collection
 from typing import Any
 
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.module_utils._mounts import record
 from ansible_collections.aurora.cluster.plugins.module_utils._ownership import UNITS, is_mask
 
@@ -27,11 +28,16 @@ ExecStartPre=+/bin/sh {script}
 # It judges as record.list_absent does, and needs no Python.
 SCRIPT = r"""# Written by Ansible. It fails while a mount with the daemon's data is absent, and systemd then tries again.
 PATH=$PATH:/usr/bin:/bin
-record={record}
-[ -e "$record" ] || [ -L "$record" ] || exit 0
 
 find_device() {{
-    findmnt --noheadings --raw --types noautofs --output MAJ:MIN --mountpoint "$1" | tail -n 1
+    findmnt --noheadings --raw --types noautofs --output MAJ:MIN "${{2:---mountpoint}}" "$1" | tail -n 1
+}}
+
+has_moved() {{
+    case $(realpath -m "$directory")/ in
+        "$point"/*) [ "$(find_device "$directory" --target)" != "$(find_device "$point" --target)" ] || return 1 ;;
+    esac
+    (cd "$directory" && ls -d {state_files}) 2>/dev/null | grep -q .
 }}
 
 # systemd gives up on a disk after 90 s, and does not mount it when it comes later. A disk that somebody has unmounted stays unmounted.
@@ -47,19 +53,24 @@ fail() {{
 }}
 
 tab=$(printf '\t')
-if [ ! -f "$record" ] || [ ! -s "$record" ] || [ "$(tail -c 1 "$record" | wc -l)" = 0 ] ||
-    LC_ALL=C grep -aqvE "^(disk|bind)$tab[^$tab]*$tab[^$tab]*\$" "$record"; then
-    fail "{unreadable}"
-fi
-absent=
-while IFS=$tab read -r kind point directory; do
+set --
+for record in {records}; do
+    [ -e "$record" ] || [ -L "$record" ] || continue
+    if [ ! -f "$record" ] || [ ! -s "$record" ] || [ "$(tail -c 1 "$record" | wc -l)" = 0 ] ||
+        LC_ALL=C grep -aqvE "^(disk|bind)$tab[^$tab]*$tab[^$tab]*\$" "$record"; then
+        fail "{unreadable}"
+    fi
+    set -- "$@" "$record"
+done
+# No here-document, which may need room on a full disk.
+absent=$(LC_ALL=C sort -u /dev/null "$@" | while IFS=$tab read -r kind point directory; do
     [ -e "$point/." ] # wakes an automount
     device=$(find_device "$point")
-    if [ -z "$device" ] || [ "$kind $device" = "disk $(find_device /)" ]; then
-        absent="$absent{absent} "
+    if {{ [ -z "$device" ] || [ "$kind $device" = "disk $(find_device /)" ]; }} && ! has_moved; then
+        printf '%s ' "{absent}"
         repeat_mount_of_boot "$point" </dev/null >/dev/null 2>&1
     fi
-done <"$record"
+done)
 [ -z "$absent" ] || fail "${{absent}}{ways_out}"
 """
 
@@ -75,14 +86,15 @@ def _describe_file(content: str) -> dict[str, Any]:
 
 def plan_files(component: str, units: Collection[str], entries: list[record.Entry]) -> tuple[dict[str, Any], list[str]]:
     """Return the files to have, and the existing files to delete. In this order, an interruption leaves no drop-in without its script."""
-    path = record.locate_record(component)
-    contents = {path: "".join("\t".join(entry) + "\n" for entry in entries)}
+    paths = record.locate_records(component)
+    contents = dict.fromkeys(paths, "".join("\t".join(entry) + "\n" for entry in entries))
     for script, drop_in in map(_list_paths, units):
         contents[script] = SCRIPT.format(
-            record=path,
-            unreadable=f"{record.UNREADABLE.format(record=path)} {record.REWRITE}",
+            records=" ".join(paths),
+            state_files=" ".join(COMPONENTS[component].state_files),
+            unreadable=record.name_records(record.UNREADABLE, component),
             absent=record.ABSENT.format(point="$point", directory="$directory"),
-            ways_out=record.WAYS_OUT.format(record=path),
+            ways_out=record.name_records(record.WAYS_OUT, component),
         )
         contents[drop_in] = DROP_IN.format(script=script)
     if not entries:

@@ -81,6 +81,10 @@ def _find_device(point: str, mounts: list[Mount]) -> str:
     return devices[-1] if devices else ""
 
 
+def find_device_of(place: str, mounts: list[Mount]) -> str:
+    return _find_device(find_mount_point(place, mounts), mounts)
+
+
 def find_kind(point: str, mounts: list[Mount]) -> str:
     """Return DISK or BIND, or "" if nothing is mounted. An automount counts only after it has mounted its disk."""
     device = _find_device(os.path.realpath(point), mounts)

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._look.mounts import Mounts
-from ansible_collections.aurora.cluster.plugins.module_utils._mounts.record import WAYS_OUT, locate_record
+from ansible_collections.aurora.cluster.plugins.module_utils._mounts.record import WAYS_OUT, name_records
 
 
 def get_mounts(seen: Mapping[str, Any]) -> Mounts:
@@ -21,5 +21,5 @@ def explain_absent_mounts(seen: Mapping[str, Any]) -> str:
     refusal = mounts.refusal
     if mounts.absent:
         causes = [f"{point} is not mounted." for point in mounts.absent]
-        refusal = " ".join([*causes, WAYS_OUT.format(record=locate_record("COMPONENT"))])
+        refusal = " ".join([*causes, name_records(WAYS_OUT, "COMPONENT")])
     return f"{refusal} Until then, leave this machine out with --limit." if refusal else ""

@@ -14,6 +14,7 @@ from typing import Any
 
 import jinja2
 from ansible_collections.aurora.cluster.plugins.module_utils import _job_roles
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.module_utils._look.look import meaning
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.settings import holds_secret
 
@@ -149,6 +150,9 @@ class Component:
         """Return the options of component_facts."""
         names = ("component", "state", "ask", "foreign", "job_roles")
         options = {name: self.about[name] for name in names if name in self.about}
+        if "state" in self.about:
+            patterns = COMPONENTS[self.about["component"]].state_files
+            options["state"] = {**self.about["state"], "patterns": [*patterns]}
         if "settings" in self.about:
             settings = self.about["settings"]
             options["settings"] = {**settings, "names": [*settings["names"], "security"]}

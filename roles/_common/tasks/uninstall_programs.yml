@@ -20,4 +20,4 @@
       - /etc/aurora-cluster
       - /etc/needrestart/conf.d/aurora-cluster.conf
       # The record of what was installed stays with the data, so that a later run may delete the data.
-      - "{{ ['/var/lib/aurora-cluster-installed'] if _common_with_data else [] }}"
+      - "{{ ['/var/lib/aurora-cluster-installed', '/etc/aurora-cluster-mounts'] if _common_with_data else [] }}"

@@ -11,7 +11,6 @@ __cluster_monitoring_about:
   state:
     settings: []
     directories: ["{{ cluster_monitoring_data_dir }}"]
-    patterns: [wal]
     # The name of a block of samples has 26 characters, and begins with the time.
     own: [wal, wbl, chunks_head, lock, queries.active, snapshots, alertmanager, "0[0-9]{{ '[0-9A-Z]' * 24 }}*"]
   # Prometheus reads these again by itself, so that it need not restart for a new machine.

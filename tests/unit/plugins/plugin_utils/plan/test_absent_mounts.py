@@ -50,6 +50,13 @@ def test_the_check_needs_no_restart_and_no_quorum(component):
     assert row.turn == "write" if component == "mesos_slave" else not (row.order.gate or row.order.restarts)
 
 
+@pytest.mark.parametrize("component", IDENTITY)
+def test_a_left_policy_needs_no_restart_and_no_quorum(component):
+    row = plan(component, {"a": member(component, "leader"), "b": member(component, left_policy=True)})["b"]
+    assert (row.state, row.reason) == ("repair", "will remove the policy-rc.d of an interrupted installation")
+    assert row.turn == "write" if component == "mesos_slave" else not (row.order.gate or row.order.restarts)
+
+
 def test_a_restart_beside_the_check_still_needs_a_quorum():
     row = plan("zookeeper", {"a": member("zookeeper", mounts=UNCHECKED, unit_unread="has not loaded zoo.cfg")})["a"]
     assert row.order.gate
@@ -69,7 +76,7 @@ def test_update_machines_refuses_only_the_machine_without_its_disk():
 def test_the_components_on_one_disk_share_a_refusal():
     looks = {name: {"a": wait_for_disk(name)} for name in IDENTITY}
     [refusal] = table.refusals(states.plan(looks, dict.fromkeys(IDENTITY, GROUP)))
-    assert "remove the file /var/lib/aurora-cluster-installed/mounts/COMPONENT" in refusal
+    assert "/etc/aurora-cluster-mounts/COMPONENT and /var/lib/aurora-cluster-installed/mounts/COMPONENT" in refusal
 
 
 def test_the_status_names_each_mount_once():
