@@ -10,13 +10,14 @@ from outages.cluster import Failed
 from . import jobs
 from .life import Life
 
-SHAPES = ("plain", "queue", "batch", "list", "hanging", "once")
+SERVICES = ("plain", "queue", "batch", "list", "hanging")
+SHAPES = (*SERVICES, "once")
 LONGEST_DELAY = 5  # seconds from the stop of a task's scope to the SIGTERM of a plain program
 WHOLE_LINE = len("/srv/shop/customers/000001")
 
 
-def wait_for_starts(life: Life, count: int) -> None:
-    for shape in SHAPES:
+def wait_for_starts(life: Life, shapes: tuple[str, ...], count: int) -> None:
+    for shape in shapes:
         life.wait_for(f"[ $(wc -l <{jobs.DIRECTORY}/{shape}.up) -ge {count} ]", f"start {count} of the job {shape}")
 
 
@@ -51,11 +52,15 @@ def list_losses(life: Life) -> list[str]:
 def shut_down_under_pipelines(life: Life) -> None:
     for shape in SHAPES:
         jobs.submit_job(life, "job create", shape)
-    wait_for_starts(life, 1)
+    wait_for_starts(life, SHAPES, 1)
     began = time.monotonic()
     life.reboot()
     life.note(f"the reboot took {time.monotonic() - began:.0f} s")
-    if losses := list_losses(life):
+    losses = list_losses(life)
+    wait_for_starts(life, SERVICES, 2)
+    life.wait_for(f"aurora job status {jobs.PREFIX}once | grep FAILED", "after the boot")
+    if len(read_lines(life, "once.up")) > 1:
+        losses.append("the one-off job has run again")
+    life.shell(f"printf '{jobs.PREFIX}%s\\n' {' '.join(SERVICES)} | xargs -n1 -P5 aurora job killall --no-batching")
+    if losses:
         raise Failed("; ".join(losses))
-    wait_for_starts(life, 2)
-    life.shell(f"printf '{jobs.PREFIX}%s\\n' {' '.join(SHAPES)} | xargs -n1 -P6 aurora job killall --no-batching")
