@@ -5,12 +5,13 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-parts=(states layouts embedded exoscale hosts partial roles sources default secured grow drain ha aurora shop outages fresh machine)
+parts=(states layouts embedded exoscale hosts partial roles sources default secured grow drain ha aurora shop outages lives fresh machine)
 [ "$#" -gt 0 ] || { printf '%s\n' "${parts[@]}"; exit; }
 part=$1
 [[ " ${parts[*]} " = *" $part "* ]] || { echo "long-$part: there is no such part. The parts are: ${parts[*]}" >&2; exit 2; }
 rounds=()
 [ "$part" != outages ] || read -ra rounds <<<"${ROUNDS:-}"
+[ "$part" != lives ] || read -ra rounds <<<"${LIVES:-}"
 if [[ "$part" =~ ^(aurora|shop|outages)$ && -z "${AURORA:-}" && "${#rounds[@]}" -eq 0 ]]; then
   echo "long-$part: left out, because it needs the upstream scheduler: make long-$part AURORA=/path/to/archive.tar"
   exit
@@ -24,7 +25,7 @@ fi
 record() { tools/records.py "long-$part" "$@"; }
 # shellcheck disable=SC2016 # the inner shell's variable
 case "$part" in
-  outages) PYTHONPATH=collections:tests:tests/support:tools exec python -m outages "${rounds[@]}" ;; # each round has its own record
+  outages | lives) PYTHONPATH=collections:tests:tests/support:tools exec python -m "$part" "${rounds[@]}" ;; # each round and life has its own record
   states) record sh -ec 'PYTHONPATH=collections:tests/support python -m ensembles; pytest -m system tests/system/compare_elections.py' ;;
   layouts) record pytest --numprocesses 2 --dist loadgroup -m operation tests/layouts ;;
   embedded) record sh -ec 'for tests in embedded/*/tests; do pytest -m slow "$tests"; done' ;;

@@ -17,6 +17,7 @@ REQUIRED = ("test-all", "long-ha", "long-machine", "long-roles", "takeover-1.0.0
 # Any numbered rounds count, if they are as many as these, and one has the upstream scheduler.
 ROUNDS = ("outages-4-upstream", "outages-0", "outages-1", "outages-2", "outages-3", "outages-5")
 NUMBERED_ROUND = re.compile(r"outages-(\d+)(-upstream)?")
+LIFE_WITH_UPGRADE = re.compile(r"life-\d+-debian13")
 ARCHIVE, RELEASE = "AURORA=/path/to/archive.tar", "AURORA=0.25.0"
 # For each directory of packages: the file with its revisions, and their pattern.
 REVISIONS = {
@@ -64,6 +65,8 @@ def write_command(test: str) -> str:
     kind, _dash, subject = test.partition("-")
     if kind == "takeover":
         return f"tools/takeover.py {subject}"
+    if kind == "life":
+        return f"make long-lives LIVES={subject.partition('-')[0]}"
     if kind == "outages":
         return write_rounds_command([test])
     return f"make {test} {ARCHIVE}" if subject in ("aurora", "shop") else f"make {test}"
@@ -95,6 +98,8 @@ def check_tests(digest: str, last_version: str) -> list[str]:
         problems.append(
             f"{len(ROUNDS)} rounds of outages must pass, one with the upstream scheduler: {write_rounds_command(rounds)}"
         )
+    if not any(map(LIFE_WITH_UPGRADE.fullmatch, passed)):
+        problems.append(f"a life of a machine with the upgrade to Debian 13 must pass: {write_command('life-0')}")
     return problems
 
 
@@ -109,7 +114,7 @@ def print_results(digest: str, versions: list[str]) -> None:
     parts = subprocess.check_output([ROOT / "tools/long_test.sh"], text=True).split()
     results = find_results(digest)
     tests = {*results, *REQUIRED, "matrix"}
-    tests |= {f"long-{part}" for part in parts if part != "outages"}
+    tests |= {f"long-{part}" for part in parts if part not in ("outages", "lives")}
     tests |= {f"takeover-{version}" for version in versions}
     groups = defaultdict(list)
     for test in sorted(tests):

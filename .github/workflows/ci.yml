@@ -44,11 +44,11 @@ jobs:
   long:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ matrix.part == 'outages' && 360 || 90 }}
+    timeout-minutes: ${{ (matrix.part == 'outages' || matrix.part == 'lives') && 360 || 90 }}
     strategy:
       fail-fast: false
       matrix:
-        part: [states, layouts, embedded, exoscale, hosts, partial, roles, sources, default, secured, grow, drain, ha, aurora, shop, outages, fresh]
+        part: [states, layouts, embedded, exoscale, hosts, partial, roles, sources, default, secured, grow, drain, ha, aurora, shop, outages, lives, fresh]
     container: *debian
     steps:
       - *git

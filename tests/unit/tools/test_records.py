@@ -26,7 +26,7 @@ FILES = {
 }
 ROUNDS = [f"outages-{seed}" for seed in (0, 1, 2, 3, 5)]
 LONG = ["long-ha", "long-machine", "long-roles"]
-REQUIRED = ["test-all", *LONG, "takeover-1.0.0", "takeover-1.10.0", "outages-8-upstream", *ROUNDS]
+REQUIRED = ["test-all", *LONG, "takeover-1.0.0", "takeover-1.10.0", "outages-8-upstream", *ROUNDS, "life-3-debian13"]
 
 
 def run(script: str) -> subprocess.CompletedProcess:
@@ -78,6 +78,7 @@ def test_only_a_changed_product_voids_the_records():
         "tools/takeover.py 1.10.0",
         "make test-all",
         "make long-outages ROUNDS='0 1 2 3 4 5' AURORA=0.25.0",
+        "make long-lives LIVES=0",
     ]
 
 
@@ -93,6 +94,12 @@ def test_six_different_rounds_with_one_upstream_are_needed(without, instead, ask
     write_records(*{*REQUIRED} - {without}, instead)
     (problem,) = list_problems()
     assert asked in problem
+
+
+def test_only_a_life_with_the_upgrade_of_debian_counts():
+    write_records(*{*REQUIRED} - {"life-3-debian13"}, "life-2")
+    (problem,) = list_problems()
+    assert "LIVES=0" in problem
 
 
 def test_a_failure_blocks_until_the_test_passes():
