@@ -13,7 +13,7 @@ instances_cloudstack_endpoint: ""
 # What the machines are, and where you come from: the networks that may reach ssh and the web interfaces. Nobody else may.
 instances_cloudstack_zone: zone1
 instances_cloudstack_offering: Medium
-instances_cloudstack_template: Debian 12
+instances_cloudstack_template: Debian 13
 instances_cloudstack_admin_cidrs: []
 
 # Without this, cloud-init may rewrite /etc/hosts at each boot, and a unit has to restore the names. It applies only to new machines.

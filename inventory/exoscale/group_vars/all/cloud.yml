@@ -10,7 +10,7 @@ instances_exoscale_public_key_file: ~/.ssh/id_ed25519.pub
 # What the machines are, and where you come from: the networks that may reach ssh and the web interfaces. Nobody else may.
 instances_exoscale_zone: ch-gva-2
 instances_exoscale_offering: standard.medium
-instances_exoscale_template: Linux Debian 12 (Bookworm) 64-bit
+instances_exoscale_template: Linux Debian 13 (Trixie) 64-bit
 instances_exoscale_admin_cidrs: []
 
 # Without this, cloud-init may rewrite /etc/hosts at each boot, and a unit has to restore the names. It applies only to new machines.
