@@ -22,8 +22,7 @@ def submit_kept_job(life: Life, verb: str, job: str) -> None:
 
 
 def submit_first_jobs(life: Life) -> None:
-    life.write(f"{DIRECTORY}/shapes.sh", (HERE / "shapes.sh").read_text())
-    life.shell(f"chown www-data {DIRECTORY}")
+    life.shell(f"install --directory --owner www-data {DIRECTORY}")
     submit_kept_job(life, "job create", "web")
 
 

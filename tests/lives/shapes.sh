@@ -12,7 +12,7 @@ idle() {
 
 # It needs the network five seconds after its signal.
 plain() {
-  trap 'date +%s.%N >>signalled; sleep 5; pgrep --count --exact systemd-network >>network; exit' TERM
+  trap 'echo $EPOCHREALTIME >>signalled; trap "" TERM; sleep 5; pgrep --count --exact systemd-network >>network; exit' TERM
   idle plain
 }
 
@@ -46,6 +46,11 @@ worker() {
     sleep 0.02
     [ -z "${stop:-}" ] || exit
   done
+}
+
+half_done() {
+  trap 'exit 0' TERM
+  idle once
 }
 
 hang() {

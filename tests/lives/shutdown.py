@@ -8,7 +8,7 @@ import time
 from outages.cluster import Failed
 
 from . import jobs
-from .life import Life
+from .life import HERE, Life
 
 SERVICES = ("plain", "queue", "batch", "list", "hanging")
 SHAPES = (*SERVICES, "once")
@@ -50,6 +50,8 @@ def list_losses(life: Life) -> list[str]:
 
 
 def shut_down_under_pipelines(life: Life) -> None:
+    life.shell(f"cd {jobs.DIRECTORY}; rm --force *.up loaded batched handled network signalled")
+    life.write(f"{jobs.DIRECTORY}/shapes.sh", (HERE / "shapes.sh").read_text())
     for shape in SHAPES:
         jobs.submit_job(life, "job create", shape)
     wait_for_starts(life, SHAPES, 1)
@@ -58,9 +60,10 @@ def shut_down_under_pipelines(life: Life) -> None:
     life.note(f"the reboot took {time.monotonic() - began:.0f} s")
     losses = list_losses(life)
     wait_for_starts(life, SERVICES, 2)
-    life.wait_for(f"aurora job status {jobs.PREFIX}once | grep FAILED", "after the boot")
-    if len(read_lines(life, "once.up")) > 1:
-        losses.append("the one-off job has run again")
-    life.shell(f"printf '{jobs.PREFIX}%s\\n' {' '.join(SERVICES)} | xargs -n1 -P5 aurora job killall --no-batching")
+    # It is KILLED, and runs again, only if its end has reached the agent in time.
+    life.wait_for(f"aurora job status {jobs.PREFIX}once | grep -E 'FAILED|KILLED|FINISHED'", "after the boot")
+    if "FINISHED" in life.shell(f"aurora job status {jobs.PREFIX}once"):
+        losses.append("the one-off job was cut short, and counts as finished")
+    life.shell(f"printf '{jobs.PREFIX}%s\\n' {' '.join(SHAPES)} | xargs -n1 -P6 aurora job killall --no-batching")
     if losses:
         raise Failed("; ".join(losses))
