@@ -8,7 +8,7 @@ import time
 from outages import machines
 from outages.cluster import Failed
 
-from . import disks
+from . import disks, expectations
 from .birth import name_machine
 from .life import MACHINE, Life
 from .releases import find_last_release, install_release
@@ -29,16 +29,11 @@ ExecStart=sh -c 'sleep 30; rm {NO_ADDRESS} {NO_PATIENCE}; systemctl restart syst
 WantedBy=multi-user.target
 """
 POLICY, OWN_POLICY = "/usr/sbin/policy-rc.d", "#!/bin/sh\n# The operator's own.\nexit 0\n"
-# dpkg calls this between unpacking and configuring. It kills its callers, up to the module.
+# dpkg calls this between unpacking and configuring. The machine then starts again at once, without a shutdown.
 KILL_INSTALLATION = """\
 [ "$DPKG_HOOK_ACTION" = unpack ] || exit 0
 rm /etc/dpkg/dpkg.cfg.d/kill
-pid=$PPID callers=$PPID
-until grep -q python /proc/$pid/comm; do
-  pid=$(ps -o ppid= -p $pid | xargs)
-  callers="$pid $callers"
-done
-kill -KILL $callers
+systemctl reboot --force --force
 """
 
 
@@ -148,7 +143,9 @@ def kill_installation(life: Life) -> None:
     life.write("/etc/dpkg/dpkg.cfg.d/kill", "post-invoke=sh /root/kill.sh\n")
     if not life.try_play("site").status:
         raise Failed("the installation was not killed")
-    life.shell("dpkg --configure -a")
+    expectations.check_boot(life)
+    life.shell("dpkg --audit | grep aurora-tools; dpkg --configure -a")
+    expectations.check_daemons(life)
     life.play("plan")
     life.shell(f"grep 'exit 101' {POLICY}")
     life.deploy()

@@ -45,12 +45,16 @@ def check_addresses(life: Life) -> None:
         life.shell(f"ss -Hltn sport = {port} | grep -F {address} || {{ ss -ltn; false; }}")
 
 
-def check_machine(life: Life) -> None:
-    check_boot(life)
+def check_daemons(life: Life) -> None:
     check_addresses(life)
     require(lambda: find_wrong_agent(life), "after the boot")
     require(lambda: truth.find_route_problem(life, MACHINE), "after the boot")
     require(lambda: jobs.find_lost_jobs(life), "after the boot")
+
+
+def check_machine(life: Life) -> None:
+    check_boot(life)
+    check_daemons(life)
     status = life.try_play("status")
     if status.status or "example is healthy" not in status.said:
         raise Failed(f"the machine works, but status ends with {status.status}: {status.said[-1500:]}")
