@@ -29,7 +29,7 @@ ExecStart=sh -c 'sleep 30; rm {NO_ADDRESS} {NO_PATIENCE}; systemctl restart syst
 WantedBy=multi-user.target
 """
 POLICY, OWN_POLICY = "/usr/sbin/policy-rc.d", "#!/bin/sh\n# The operator's own.\nexit 0\n"
-# dpkg calls this between unpacking and configuring. The machine then starts again at once, without a shutdown.
+# dpkg calls this between unpacking and configuring. The machine then starts again without a shutdown.
 KILL_INSTALLATION = """\
 [ "$DPKG_HOOK_ACTION" = unpack ] || exit 0
 rm /etc/dpkg/dpkg.cfg.d/kill

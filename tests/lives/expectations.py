@@ -12,7 +12,7 @@ from . import jobs
 from .birth import SEEN_BY_OWN_UNIT
 from .life import MACHINE, Life
 
-# Those that must be reached by the machine's address, and by no other address.
+# These must be open at the machine's own address.
 PORTS = (2181, 5050, 5051, 8081, 8443, 9090)
 
 

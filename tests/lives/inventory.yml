@@ -14,7 +14,7 @@ all:
     aurora_cluster_security: tls
     aurora_cluster_secrets_directory: "{{ instances_local_directory }}/secrets"
     aurora_scheduler_tls_port: 8443
-    # A life has its reboots within minutes, and Aurora would take the service for one that keeps crashing.
+    # A life has its reboots within minutes, and Aurora would delay the service as if it kept crashing.
     aurora_scheduler_options: {flapping_task_threshold: 1secs}
     cluster_balancer_routes: {"*": www-data/prod/life_web}
     cluster_monitoring_alerts_to: http://127.0.0.1:9999/hook # so that there is an Alertmanager

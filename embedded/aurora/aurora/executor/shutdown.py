@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 from .pipes import Pipe, find_downstream
 from .processes import below, handles_signal, tell
 
-NOTICE = 2  # seconds for leaving ZooKeeper, for the last requests, and for the lifecycle
+NOTICE = 2  # seconds that leaving ZooKeeper, the last requests and the lifecycle share
 OVERDUE = 15  # seconds after which every process has had SIGTERM
 
 
