@@ -1,7 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Code for machines overwrites and removes only through module_utils/_ownership.py, and does not rely on sudo's PATH.
 
-Tasks use component_files with `role`, `claim` or `paths`, and software_absent. Each exception is listed here with its reason.
+To give a role a file, add no task. Add an entry to the list `files` of `__<role>_about` in the role's vars/main.yml, and create the list
+if it is missing. Use the `files` of a daemon, such as `__zookeeper_files`, only if that daemon must restart for the file.
+See "The description" in docs/architecture.md.
+
+Other tasks use component_files with `role`, `claim` or `paths`, and software_absent. Each exception is listed here with its reason.
 """
 
 from __future__ import annotations
