@@ -52,7 +52,7 @@ def upgrade_debian_by_playbook(life: Life) -> None:
 
 
 def upgrade_debian_by_hand(life: Life) -> None:
-    upgrade = f"sed -i s/bookworm/trixie/g /etc/apt/sources.list; {APT} update && {APT} full-upgrade"
+    upgrade = f"sed -i s/bookworm/trixie/g /etc/apt/sources.list.d/*.list && {APT} update && {APT} full-upgrade"
     life.shell(f"systemd-run --unit=by-hand --remain-after-exit sh -c '{upgrade}'")
     while life.find_failure("systemctl show --property=SubState by-hand | grep -E 'exited|failed'"):
         time.sleep(5)
