@@ -14,6 +14,8 @@ SCRIPT = test_executor.SCRIPT.replace(
 )
 IDLE = "touch up; while :; do sleep 1000 >/dev/null & wait $!; done"
 BATCHER = """bash -c 'trap "echo \\$rows >result; exit" TERM; while read row; do rows=$row; touch fed; done'"""
+# Its shell survives, and stores the row if SIGTERM has ended cat.
+WATCHED_READER = """bash -c 'trap : TERM; read row; touch fed; cat; [ $? = 143 ] && echo $row >result'"""
 WORKER = """bash -c 'trap stop=1 TERM; while read line || [ "$line" ]; do echo ${#line} >result; touch up; [ $stop ] && exit; sleep 0.01; done'"""
 SERVER = """
 import http.server, signal, sys, time
@@ -46,18 +48,23 @@ def test_a_consumer_delivers_its_last_lines(agent, execute):
     assert agent.states()[-1] == "TASK_KILLED"
 
 
-@pytest.mark.parametrize("grace", [60, 6])
-def test_the_reader_of_a_slow_writer_gets_its_signal(execute, grace):
+@pytest.mark.parametrize(
+    ("reader", "grace"),
+    [(BATCHER, 60), (WATCHED_READER, 60), (WATCHED_READER, 6)],
+    ids=["with a handler", "without", "with little time"],
+)
+def test_the_reader_of_a_slow_writer_gets_its_signal(execute, reader, grace):
     writer = """bash -c 'trap : TERM; echo 28; touch up; until [ -e result ]; do sleep 0.2 >/dev/null; done'"""
     script = SCRIPT.replace("executor.main()", f"stopping.GRACE = {grace}; executor.main()")
-    program = execute({"name": "main", "cmdline": f"{writer} | {BATCHER}"}, script=script)
+    program = execute({"name": "main", "cmdline": f"{writer} | {reader}"}, script=script)
     shut_down(program, "fed")
     assert program.wait(50) == 0
     assert read_result(program) == ["28"]
 
 
-def test_a_writer_without_a_handler_leaves_its_reader_no_half_line(execute):
-    program = execute({"name": "main", "cmdline": f"seq -f %026g 200000 | {WORKER}"}, script=SCRIPT)
+@pytest.mark.parametrize("writer", ["cat", "sort"], ids=["without a handler", "whose handler only exits"])
+def test_a_writer_leaves_its_reader_no_half_line(execute, writer):
+    program = execute({"name": "main", "cmdline": f"seq -f %026g 20000 | {writer} | {WORKER}"}, script=SCRIPT)
     shut_down(program)
     assert program.wait(50) == 0
     assert read_result(program) == ["26"]

@@ -35,18 +35,26 @@ class Shutdown:
         return min(deadline, self.began + NOTICE)
 
     def find_due(self, living: set[int], pipes: Collection[Pipe], is_late: bool) -> set[int]:
-        """Only a writer that handles SIGTERM has more to deliver. Any other writer may die within a line, so its readers end with it."""
+        """Only a writer with a handler may have more to deliver, and only its readers without a handler wait for that.
+
+        A reader with a handler would outlive its signal, and could take a line that its writer has cut for a whole line.
+        """
+        if self.has_begun() and not self.told:
+            self.present = self.present | living  # with the processes that have started during the notice
         owed = living & self.present - self.told
         if is_late or owed <= self.waiting:
             return owed if is_late else set()
+        handlers = {pid for pid in living if handles_signal(pid, signal.SIGTERM)}
         readers: set[int] = set()
-        for pid in living:
-            if handles_signal(pid, signal.SIGTERM):
-                readers |= find_downstream(pid, pipes)
-        self.waiting |= readers | below(readers)
+        for writer in handlers:
+            readers |= find_downstream(writer, pipes)
+        self.waiting |= (readers | below(readers)) - handlers
         return owed - self.waiting
 
     def signal_overdue(self) -> None:
-        if time.monotonic() >= self.began + OVERDUE:
-            tell(below([os.getpid()]) & self.present - self.told, signal.SIGTERM)
-            self.told |= self.present
+        """This does not depend on the step that the task is in. A final process, for example, may run already."""
+        waited = time.monotonic() - self.began
+        spared = self.waiting if waited < OVERDUE else set()
+        if waited > NOTICE + 1 and (due := self.present - self.told - spared):
+            self.told |= due
+            tell(below([os.getpid()]) & due, signal.SIGTERM)
