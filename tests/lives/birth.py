@@ -31,6 +31,7 @@ def name_machine(life: Life, name: str) -> None:
 
 def begin_life(life: Life, release: Release) -> None:
     life.install(release)
+    life.set_variables(instances_local_release="bookworm")
     life.play("provision")
     for path, settings in CLOUD_INIT_FILES.items():
         life.write(path, f"#cloud-config\n{json.dumps(settings)}\n")

@@ -48,6 +48,7 @@ def upgrade_debian_by_playbook(life: Life) -> None:
     life.install(life.today)
     life.play("update_machines", update_machines_release="trixie", update_machines_outage=True)
     life.shell("grep trixie /etc/os-release")
+    life.set_variables(instances_local_release="trixie")
     life.reboot()
 
 
@@ -57,6 +58,7 @@ def upgrade_debian_by_hand(life: Life) -> None:
     while life.find_failure("systemctl show --property=SubState by-hand | grep -E 'exited|failed'"):
         time.sleep(5)
     life.shell("systemctl is-active by-hand; grep trixie /etc/os-release")
+    life.set_variables(instances_local_release="trixie")
     life.reboot()
 
 

@@ -1,5 +1,5 @@
 ---
-# One machine with all components. life.py adds the directory of the packages, which differs between releases.
+# One machine with all components. life.py adds the variables that change during a life.
 all:
   vars:
     aurora_cluster_name: example
@@ -8,7 +8,6 @@ all:
     instances_local_subnet: "{{ instances_local_cluster | aurora.cluster.local_subnet }}"
     instances_local_directory: /var/lib/aurora-cluster/{{ instances_local_cluster }}
     instances_local_packages: [default-jre-headless, libsasl2-modules, libsvn1, libzookeeper-java, python3-jinja2] # the image of the scenario ha
-    instances_local_release: bookworm
     instances_local_cgroups: v2
     instances_local_timeout: 600
     aurora_cluster_security: tls

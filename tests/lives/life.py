@@ -41,7 +41,10 @@ class Life(Cluster):
 
     def install(self, release: Release) -> None:
         self.installed = release
-        settings.write_variables(self, {"aurora_cluster_packages": {"directory": str(release.packages)}})
+        self.set_variables(aurora_cluster_packages={"directory": str(release.packages)})
+
+    def set_variables(self, **variables: object) -> None:
+        settings.write_variables(self, {**settings.read_variables(self), **variables})
 
     def deploy(self) -> None:
         self.play("site")
