@@ -207,12 +207,12 @@ EXAMPLES = r"""
         groups: [zookeeper, mesos_master]
         zone: zone1
         offering: Medium
-        template: Debian 12
+        template: Debian 13
       - name: mesos-slave1
         groups: [mesos_slave]
         zone: zone1
         offering: Large
-        template: Debian 12
+        template: Debian 13
         root_disk: 50
 
 - name: Remove one of them

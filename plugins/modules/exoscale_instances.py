@@ -127,17 +127,17 @@ EXAMPLES = r"""
         groups: [zookeeper, mesos_master]
         zone: ch-gva-2
         offering: standard.small
-        template: Linux Debian 12 (Bookworm) 64-bit
+        template: Linux Debian 13 (Trixie) 64-bit
       - name: master2
         groups: [zookeeper, mesos_master]
         zone: ch-gva-2
         offering: standard.small
-        template: Linux Debian 12 (Bookworm) 64-bit
+        template: Linux Debian 13 (Trixie) 64-bit
       - name: master3
         groups: [zookeeper, mesos_master]
         zone: ch-gva-2
         offering: standard.small
-        template: Linux Debian 12 (Bookworm) 64-bit
+        template: Linux Debian 13 (Trixie) 64-bit
 
 - name: Remove one of them
   aurora.cluster.exoscale_instances:

@@ -109,6 +109,8 @@ MESSAGES_OF_OTHER_PROGRAMS = {
     "No snapshot found, but there are log entries",  # ZooKeeper
     "Failed to find latest run of executor",  # Mesos
     "Failed to read agent info",
+    "Failed to read status updates file",
+    "Cannot assign requested address",  # the C library
     "Configuration change not permitted",
     "UnsatisfiedLinkError: no mesos in java.library.path",  # Java
     "Could not reserve enough space for object heap",
