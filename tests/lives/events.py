@@ -102,12 +102,19 @@ def boot_without_disks(life: Life) -> None:
             raise Failed(f"{unit} has started without its disk")
 
 
+def return_disks(life: Life) -> None:
+    disks.plug_disks(life)
+    if not life.find_failure("findmnt --fstab /var/lib"):  # docs/data-disks.md asks for a reboot
+        life.wait_for("mountpoint /var/lib", "after the disk has come")
+        life.reboot()
+
+
 def plug_disks_late(life: Life) -> None:
     boot_without_disks(life)
     status = life.try_play("status")
     if not status.status or "is not mounted" not in status.said:
         raise Failed(f"status does not name the absent disk: {status.said[-1500:]}")
-    disks.plug_disks(life)
+    return_disks(life)
 
 
 def go_back_without_disks(life: Life) -> None:
@@ -120,7 +127,7 @@ def go_back_without_disks(life: Life) -> None:
     if not site.status or "is not mounted" not in site.said:
         raise Failed(f"the last release does not refuse the absent disk: {site.said[-1500:]}")
     life.install(life.today)
-    disks.plug_disks(life)
+    return_disks(life)
 
 
 def rename_machine(life: Life) -> None:
