@@ -174,9 +174,15 @@ class Secrets:
         if password:
             self._update_rules()
         is_discarded = self.directory.startswith(constants.DEFAULT_LOCAL_TMP)  # see choose_directory
-        if not is_discarded and is_first_time(f"write {self.directory}"):
-            keep = "Commit" if password else "Keep a copy of"
-            warn(f"This run creates secrets in {self.directory}. {keep} this directory, because later runs need it.")
+        if is_discarded:
+            return
+        keep = f"{'Commit' if password else 'Keep a copy of'} this directory, because later runs need it."
+        is_first = is_first_time(f"write {self.directory}")
+        if name.endswith((".crt", ".key")) and name not in ("ca.crt", "ca.key"):
+            if is_first:
+                warn(f"This run adds certificates of machines to {self.directory}. {keep}")
+        elif is_first_time(f"create secrets in {self.directory}"):
+            warn(f"This run creates secrets in {self.directory}. {keep}")
 
     def _kept(self, name: str, make: Callable[[], str]) -> str:
         if (found := self.read(name)) is None:

@@ -57,6 +57,17 @@ def test_new_secrets_are_encrypted_and_shared(begin, place):
     assert holds_secrets(str(place))
 
 
+def test_a_run_that_only_issues_certificates_does_not_say_that_it_creates_secrets(begin):
+    first = begin(encrypt=False)
+    first.certificate("a", ["a"])
+    assert [line.startswith("This run creates secrets") for line in first.said] == [True]
+    later = begin(encrypt=False)
+    later.certificate("b", ["b"])
+    assert [line.startswith("This run adds certificates") for line in later.said] == [True]
+    later.identity()
+    assert later.said[1].startswith("This run creates secrets")
+
+
 def test_a_plain_directory_stays_hidden_although_the_run_has_a_vault(begin, place):
     store = begin("right", encrypt=False)
     store.identity()
