@@ -14,7 +14,13 @@ RULES = ROOT / "roles/cluster_monitoring/files/rules.yml"
 PROMTOOL = ROOT / ".cache/promtool"
 DAY = 86400
 AURORA = "master_frameworks_Aurora_5e1c_9a_0000"
+GOOD, BAD = (
+    f'haproxy_backend_http_responses_total{{machine="a", route="*", code="{code}"}}' for code in ("2xx", "5xx")
+)
+INSTANCES = 'haproxy_backend_active_servers{machine="a", route="*"}'
 HEALTHY = {
+    GOOD: "0+60x20",
+    BAD: "0+20x20",
     'master_frameworks_active{machine="a"}': 2,
     'master_frameworks_active{machine="b"}': 0,
     f"{AURORA}_subscribed": 1,
@@ -25,7 +31,7 @@ HEALTHY = {
     'up{component="aurora_scheduler", instance="a:8081", machine="a"}': 1,
     'up{job="tasks", instance="a:31000"}': 0,
     'haproxy_backend_active_servers{machine="a", proxy="no-route"}': 0,
-    'haproxy_backend_active_servers{machine="a", route="*"}': 2,
+    INSTANCES: 2,
     'zk_leads{machine="a"}': 1,
     'zk_leads{machine="b"}': 0,
     'master_elected{machine="a"}': 1,
@@ -83,6 +89,7 @@ WRONG = {
     # The embedded scheduler leaves out a state that no task has.
     "ServiceKeepsCrashing": {'task_store_THROTTLED{machine="a"}': "1 stale 1 1 stale " * 4},
     "RouteHasNoInstance": {'haproxy_backend_active_servers{machine="a", route="shop"}': 0},
+    "RouteFailsRequests": {BAD: "0+70x20"},
     "BalancerCannotReadZooKeeper": {'haproxy_backend_active_servers{machine="a", proxy="watcher"}': 0},
     "BackupFailed": {'scheduler_backup_failed{machine="a"}': "0x10 1x9"},
     "TasksArePending": {'task_store_PENDING{machine="a"}': 2},
@@ -177,6 +184,38 @@ def test_a_crash_loop_keeps_firing_and_a_restart_does_not_fire(promtool, tmp_pat
             "exp_samples": [{"labels": '{instance="a:5051"}', "value": 1}] if scrape in firing else [],
         }
         for scrape in (*firing, *quiet)
+    ]
+    test = {"interval": "15s", "input_series": series, "promql_expr_test": questions}
+    cases = {"rule_files": [str(RULES)], "evaluation_interval": "15s", "tests": [test]}
+    (tmp_path / "cases.yml").write_text(yaml.safe_dump(cases))
+    done = promtool("test", "rules", tmp_path / "cases.yml")
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+@pytest.mark.parametrize(
+    ("good", "bad", "instances", "firing"),
+    [
+        pytest.param("0+900x20 18000x60", "0x24 15+15x56", "2x80", range(42, 80), id="a busy route hangs"),
+        pytest.param("0x80", "0+1x80", "2x80", range(24, 80), id="a quiet route fails for good"),
+        pytest.param("0x80", "0x8 1 1 1 2 2 2 3 3 3 4 4 4 5 5 5 6 6 6 7x54", "2x80", (), id="a few errors"),
+        pytest.param("0x80", "0x20 500 1000 1500x58", "2x80", (), id="one burst"),
+        pytest.param("0x80", "0x20 15+15x39 600x19", "2x20 0x39 2x19", (), id="no instance, and the minutes after"),
+    ],
+)
+def test_failing_requests_fire_only_if_they_last_and_no_other_alert_says_so(
+    promtool, tmp_path, good, bad, instances, firing
+):
+    """firing: the scrapes at which the alert must fire. Without any, it must never fire."""
+    series = [
+        {"series": name, "values": values} for name, values in {GOOD: good, BAD: bad, INSTANCES: instances}.items()
+    ]
+    questions = [
+        {
+            "expr": 'count by (route) (ALERTS{alertname="RouteFailsRequests", alertstate="firing"})',
+            "eval_time": f"{15 * scrape}s",
+            "exp_samples": [{"labels": '{route="*"}', "value": 1}] if firing else [],
+        }
+        for scrape in firing or range(80)
     ]
     test = {"interval": "15s", "input_series": series, "promql_expr_test": questions}
     cases = {"rule_files": [str(RULES)], "evaluation_interval": "15s", "tests": [test]}
