@@ -6,3 +6,5 @@
 
 - name: Import the playbook
   ansible.builtin.import_playbook: _parts/state.yml
+  vars:
+    _run_timeout: "{{ 'status_timeout' | aurora.cluster._read }}"

@@ -5,6 +5,8 @@
 
 - name: Query every machine
   ansible.builtin.import_playbook: _parts/state.yml
+  vars:
+    _run_timeout: "{{ 'status_timeout' | aurora.cluster._read }}"
 
 - name: Show the status
   hosts: localhost,all

@@ -1,5 +1,6 @@
 ---
 # Imported by playbooks that report the state of the cluster. It continues without machines that do not answer.
+# With `_run_timeout`, a machine that needs more seconds for a task is asked nothing more.
 - name: Query every machine
   hosts: "{{ 'aurora_cluster' | aurora.cluster._with_whole_values | aurora.cluster.preloaded }}"
   gather_facts: false
@@ -8,33 +9,49 @@
   ignore_unreachable: true
   vars: {_run_only_looks: true}
   tasks:
-    - name: Gather facts about the machine and its components
-      aurora.cluster.machine_info:
-        preflight: true
-        units: "{{ inventory_hostname | aurora.cluster.cluster_units(groups, hostvars) }}"
-      register: _common_machine
+    - name: Ask the machine
+      timeout: &limit "{{ _run_timeout | default(lookup('ansible.builtin.config', 'TASK_TIMEOUT')) }}" # a block cannot omit it
+      block:
+        - name: Gather facts about the machine and its components
+          aurora.cluster.machine_info:
+            preflight: true
+            units: "{{ inventory_hostname | aurora.cluster.cluster_units(groups, hostvars) }}"
+          register: _common_machine
+      rescue: &no_answer
+        - name: Continue without a machine that does not answer
+          ansible.builtin.include_tasks: tasks/no_answer.yml
 
     - name: Skip machines that cannot run modules
       ansible.builtin.meta: end_host
       when: _common_machine.asked is not defined or _common_machine | aurora.cluster._is_unreachable
 
-    - name: Check the running cluster
-      aurora.cluster.cluster_state:
-        members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
-        routes: "{{ hostvars | aurora.cluster._routes(groups) }}"
-        work: true
-      register: __aurora_cluster_state
-      delegate_to: &asker "{{ hostvars | aurora.cluster._asker(groups, ansible_play_hosts) }}"
+    # Without a rescue, which only the first machine would reach after run_once.
+    - name: Ask one machine about all daemons
+      delegate_to: "{{ hostvars | aurora.cluster._asker(groups, ansible_play_hosts) }}"
       run_once: true
+      timeout: *limit
+      block:
+        - name: Check the running cluster
+          aurora.cluster.cluster_state:
+            members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
+            routes: "{{ hostvars | aurora.cluster._routes(groups) }}"
+            work: true
+          register: __aurora_cluster_state
+          ignore_errors: "{{ _run_timeout is defined }}"
 
-    - name: Count the healthy instances of each route
-      aurora.cluster.route_info:
-        routes: "{{ hostvars | aurora.cluster._routes(groups) }}"
-        members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
-      register: __aurora_cluster_routes
-      delegate_to: *asker
-      run_once: true
-      when: hostvars | aurora.cluster._routes(groups) | length > 0
+        - name: Count the healthy instances of each route
+          aurora.cluster.route_info:
+            routes: "{{ hostvars | aurora.cluster._routes(groups) }}"
+            members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
+          register: __aurora_cluster_routes
+          ignore_errors: "{{ _run_timeout is defined }}"
+          when: __aurora_cluster_state is not failed and hostvars | aurora.cluster._routes(groups) | length > 0
+
+        - name: Continue without a machine that does not answer
+          ansible.builtin.import_tasks: tasks/no_answer.yml
+          delegate_facts: true
+          vars:
+            _run_answer: "{{ __aurora_cluster_state if __aurora_cluster_state is failed else __aurora_cluster_routes }}"
 
 - name: Detect the monitoring machine
   ansible.builtin.import_playbook: monitored.yml
@@ -46,13 +63,17 @@
   become: true
   vars: {_run_only_looks: true}
   tasks:
-    - name: Gather facts about the machine's components
-      ansible.builtin.include_role:
-        name: aurora.cluster.{{ __component }}
-        tasks_from: look
-        rolespec_validate: false
-      loop: "{{ ([inventory_hostname] | aurora.cluster._unseen(hostvars, groups, 'all' | aurora.cluster._components)).get(inventory_hostname, []) }}"
-      loop_control: {loop_var: __component}
+    - name: Ask the machine
+      timeout: *limit
+      block:
+        - name: Gather facts about the machine's components
+          ansible.builtin.include_role:
+            name: aurora.cluster.{{ __component }}
+            tasks_from: look
+            rolespec_validate: false
+          loop: "{{ ([inventory_hostname] | aurora.cluster._unseen(hostvars, groups, 'all' | aurora.cluster._components)).get(inventory_hostname, []) }}"
+          loop_control: {loop_var: __component}
+      rescue: *no_answer
 
 - name: Compare the ACLs in ZooKeeper
   hosts: "{{ hostvars | default({}) | aurora.cluster._acl_hosts(groups) }}"
@@ -61,8 +82,12 @@
   become: true
   vars: {_run_only_looks: true}
   tasks:
-    - name: Compare the ACLs
-      ansible.builtin.import_tasks: tasks/znodes.yml
+    - name: Ask the machine
+      timeout: *limit
+      block:
+        - name: Compare the ACLs
+          ansible.builtin.import_tasks: tasks/znodes.yml
+      rescue: *no_answer
 
 - name: Examine the machines of an unhealthy cluster
   hosts: "{{ hostvars | default({}) | aurora.cluster._hosts_to_examine(groups) }}"
@@ -71,12 +96,16 @@
   become: true
   ignore_unreachable: true
   tasks:
-    - name: Try the connections to the other machines, and read the daemons' last errors
-      aurora.cluster.outage_info:
-        members: "{{ hostvars | aurora.cluster._members_to_reach(groups, inventory_hostname, ansible_play_hosts) }}"
-        units: "{{ hostvars | aurora.cluster._units_to_examine(inventory_hostname) }}"
-      register: __aurora_cluster_outage
-      failed_when: false # the status must still show the rest
+    - name: Ask the machine
+      timeout: *limit
+      block:
+        - name: Try the connections to the other machines, and read the daemons' last errors
+          aurora.cluster.outage_info:
+            members: "{{ hostvars | aurora.cluster._members_to_reach(groups, inventory_hostname, ansible_play_hosts) }}"
+            units: "{{ hostvars | aurora.cluster._units_to_examine(inventory_hostname) }}"
+          register: __aurora_cluster_outage
+          failed_when: false # the status must still show the rest
+      rescue: *no_answer
 
 # On the controller, so that it also reports a cluster whose machines are all unreachable; under --limit on the first machine.
 - name: Combine the results

@@ -59,13 +59,13 @@ RETURN:
         version_added: 1.4.0
         contains:
           kind:
-            description: V(route), V(inactive_agent), V(crashing) or V(waiting).
+            description: V(route), V(inactive_agent), V(awaited_agent), V(crashing) or V(waiting).
             type: str
           text:
             description: The line that the playbook prints.
             type: str
           job:
-            description: C(ROLE/ENVIRONMENT/NAME), or empty for an inactive agent.
+            description: C(ROLE/ENVIRONMENT/NAME), or empty for an agent.
             type: str
           machine:
             description: The balancer or the agent. Empty for crashing or waiting tasks.

@@ -21,7 +21,7 @@ PENALTY = re.compile(r"penalized for ([0-9.]+) (ms|seconds)")
 
 @dataclass
 class Symptom:
-    kind: str  # route, inactive_agent, crashing or waiting
+    kind: str  # route, inactive_agent, awaited_agent, crashing or waiting
     text: str
     job: str = ""
     machine: str = ""
@@ -110,6 +110,12 @@ def find_agent_symptoms(seen: Mapping[str, Any]) -> list[Symptom]:
         if not agent["active"] and not agent["drained"] and (count := counts[agent["id"]]):
             text = f"{agent['name']}: the master lists {count_tasks(count)} on the inactive agent {agent['id']}"
             found.append(Symptom("inactive_agent", text, machine=agent["name"]))
+    for agent in seen.get("awaited", []):
+        text = (
+            f"{agent['name']}: the master still waits for the agent {agent['id']}. "
+            f"In all, it lacks {count_tasks(agent['lacking'])} that the scheduler calls running"
+        )
+        found.append(Symptom("awaited_agent", text, machine=agent["name"]))
     return found
 
 
@@ -142,7 +148,7 @@ def examine_work(
     waiting = ask_waiting_tasks(seen, now, work)
     jobs = {task["name"] for task in seen["tasks"]} | {task.job for task in waiting}
     runs_tasks = any(answer.get("running") for answer in seen["members"].get("aurora_scheduler", {}).values())
-    knows_jobs = "mesos_master" in members or not runs_tasks
+    knows_jobs = ("mesos_master" in members and not seen.get("awaited")) or not runs_tasks
     for balancer in members.get("cluster_balancer", []) if routes else []:
         if seen["members"]["cluster_balancer"][balancer["host"]]["mode"] not in ("down", "silent", "unknown"):
             check_routes(balancer, routes, jobs, knows_jobs, work)

@@ -8,6 +8,7 @@ import http.client
 import time
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.module_utils._look import framework
@@ -59,12 +60,14 @@ def _see_framework(state: dict, schedulers: list[dict], said: dict, master: str,
     found = framework.find_framework(state, schedulers)
     verdict = framework.judge_framework(state, schedulers, lambda: read_metric("frameworks_active"))
     claimed = max(answer.get("running", 0) for answer in said["aurora_scheduler"].values())
-    if found and found["active"] and framework.is_stale(state, found, claimed, lambda: read_metric("tasks_running")):
+    count_running = partial(read_metric, "tasks_running")
+    if found and found["active"] and framework.is_stale(state, found, claimed, count_running):
         verdict = framework.STALE
     return {
         "framework": verdict,
         "failed_launches": framework.describe_failed_launches(state, found, time.time()) if found else [],
         "crash_loops": framework.find_crash_loops(found, time.time()) if found else {},
+        "awaited": framework.list_overdue_agents(state, found, claimed, count_running, time.time()) if found else [],
     }
 
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 from itertools import takewhile
-from typing import Any
+from typing import Any, TypedDict
 
 ACTIVE, STALE, INACTIVE, REMOVED, UNKNOWN = "active", "stale", "inactive", "removed", "unknown"
 PROBLEMS = {
@@ -23,6 +23,12 @@ CRASHED = {"TASK_FAILED", "TASK_LOST", "TASK_ERROR"}
 RECENT = 900  # seconds; by default, Aurora tries again within five minutes
 # Aurora's executor reports the first of these before it runs anything of the job.
 LAUNCHED = {"TASK_STARTING", "TASK_RUNNING", "TASK_FINISHED"}
+
+
+class AwaitedAgent(TypedDict):
+    name: str
+    id: str
+    lacking: int  # tasks, of all awaited agents together
 
 
 def looks_like_aurora(framework: dict[str, Any]) -> bool:
@@ -63,6 +69,14 @@ def judge_framework(state: dict[str, Any], schedulers: list[dict[str, Any]], cou
     return ACTIVE if framework["active"] else INACTIVE
 
 
+def _count_known(framework: dict[str, Any]) -> int:
+    return len(framework["tasks"]) + len(framework.get("unreachable_tasks", []))
+
+
+def _count_shown(state: dict[str, Any]) -> int:
+    return sum(task["state"] == "TASK_RUNNING" for one in state["frameworks"] for task in one["tasks"])
+
+
 def is_stale(
     state: dict[str, Any], framework: dict[str, Any], claimed: int, count_running: Callable[[], float]
 ) -> bool:
@@ -70,12 +84,27 @@ def is_stale(
 
     count_running: asks the master for the number of all running tasks, because its ACLs may hide some.
     """
-    known = len(framework["tasks"]) + len(framework.get("unreachable_tasks", []))
     # A new master does not know the tasks of agents that have not returned yet.
-    if known * 2 >= claimed or state.get("recovered_slaves"):
+    if _count_known(framework) * 2 >= claimed or state.get("recovered_slaves"):
         return False
-    shown = sum(task["state"] == "TASK_RUNNING" for one in state["frameworks"] for task in one["tasks"])
-    return count_running() <= shown
+    return count_running() <= _count_shown(state)
+
+
+def list_overdue_agents(
+    state: dict[str, Any], framework: dict[str, Any], claimed: int, count_running: Callable[[], float], now: float
+) -> list[AwaitedAgent]:
+    """Return the agents for which a new master still waits, while it lacks tasks that the scheduler calls running.
+
+    After an ordinary election, the agents return within seconds. An agent whose machine has registered with a new id never returns.
+    """
+    awaited, lacking = state.get("recovered_slaves", []), claimed - _count_known(framework)
+    if not awaited or lacking <= 0:
+        return []
+    are_replaced = {agent["hostname"] for agent in awaited} <= {agent["hostname"] for agent in state["slaves"]}
+    is_lasting = now - state.get("elected_time", now) >= LASTING
+    if not (are_replaced or is_lasting) or count_running() > _count_shown(state):
+        return []
+    return [AwaitedAgent(name=agent["hostname"], id=agent["id"], lacking=lacking) for agent in awaited]
 
 
 def describe_failed_launches(state: dict[str, Any], framework: dict[str, Any], now: float) -> list[str]:

@@ -13,7 +13,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look.framework imp
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import members, setting
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_of_plays import is_unreachable
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_of_plays import is_silent, is_unreachable
 
 # The variables in which the machines keep their answers.
 STATE = "__aurora_cluster_state"
@@ -69,7 +69,7 @@ def find_state(hostvars: Any) -> dict[str, Any]:
     for host in hostvars:
         if "problems" in (state := raw(hostvars, host).get(STATE, {})):
             return dict(state)
-    return {"members": {}, "agents": [], "tasks": [], "problems": ["no machine could be reached"]}
+    return {"members": {}, "agents": [], "tasks": [], "problems": ["no machine could be reached"], "unasked": True}
 
 
 def list_divergences(hostvars: Any) -> list[str]:
@@ -108,6 +108,8 @@ def list_hosts_to_examine(hostvars: Any, groups: Groups) -> list[str] | str:
     witnesses, suspects = [], []
     for host in groups.get("aurora_cluster", []):
         variables = raw(hostvars, host)
+        if is_silent(variables):
+            continue
         if list_suspect_units(variables, host):
             suspects.append(host)
         if host in voters and any(find_look(variables, component) for component in ENSEMBLES):

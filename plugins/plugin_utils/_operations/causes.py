@@ -39,6 +39,8 @@ def _name_disk_fault(said: str) -> str:
 
 def _find_machine_fault(hostvars: Any, groups: Groups, host: str) -> Fault | None:
     machine = raw(hostvars, host).get("_common_machine", {})
+    if seconds := machine.get("exceeded"):
+        return Fault(host, Kind.SILENT, f"does not answer within {seconds} s, so its state is unknown")
     if (problem := machine.get("problem")) or machine.get("unreachable"):
         error = str(problem["reason"] if problem else machine.get("msg", ""))
         reason, is_disk = explain_silence(error)
@@ -85,7 +87,7 @@ def find_cuts(connections: Connections, answers: Answers) -> Iterator[Fault]:
         lost = closed.pop(host, broken[host])
         for peer in broken.pop(host):
             del broken[peer][host]
-        yield Fault(host, Kind.CUT_OFF, f"cannot reach {join_names(sorted(lost))} (from {lost[min(lost)]})")
+        yield Fault(host, Kind.CUT_OFF, f"cut off from {join_names(sorted(lost))} (from {lost[min(lost)]})")
 
 
 def _judge_unit(unit: str, seen: Mapping[str, Any], answer: Mapping[str, Any] | None) -> tuple[Kind, str] | None:

@@ -13,6 +13,7 @@ class Kind(IntEnum):
 
     MOUNT = auto()  # of a data directory
     UNREACHABLE = auto()
+    SILENT = auto()  # a task has exceeded status_timeout, which proves nothing about the daemons
     DISK = auto()
     NAMES = auto()
     CUT_OFF = auto()

@@ -67,6 +67,11 @@ def advise_on_machines(faults: list[Fault], local: bool) -> list[str]:
         steps.append(
             f"Start {join_names(silent)}, or check that the controller can log in: ansible {silent[0]} -m ping"
         )
+    if slow := _list_hosts(faults, Kind.SILENT):
+        steps.append(
+            f"Log in to {join_names(slow)}, and see what hangs. Other playbooks would wait for it without a limit. "
+            "If a machine is only slow, raise status_timeout."
+        )
     if _list_hosts(faults, Kind.DISK):
         steps.append("Free up or repair these disks first. Until then, aurora.cluster.site refuses to run.")
     if cut_off := _list_hosts(faults, Kind.CUT_OFF):

@@ -114,6 +114,8 @@ def _tasks(groups: Mapping, state: Mapping) -> str:
     """Return how many tasks are in which state. Only the Mesos master that leads knows them."""
     if not groups.get("mesos_master"):
         return f"{UNKNOWN}: the inventory has no Mesos master to query"
+    if state.get("unasked"):
+        return f"{UNKNOWN}: no machine could ask the Mesos masters"
     masters = state["members"].get("mesos_master", {}).values()
     if not any(answer["healthy"] and answer["mode"] in LEADING for answer in masters):
         return f"{UNKNOWN}: the Mesos masters have no leader. Existing tasks keep running"

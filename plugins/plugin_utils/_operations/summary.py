@@ -103,6 +103,8 @@ def _state(units: list[str], answer: Mapping[str, object] | None) -> str:
     """Return a description of the result of `systemctl is-active UNIT…`."""
     if answer is None:
         return NOT_CHECKED
+    if answer.get("exceeded"):
+        return "does not answer"
     if answer.get("unreachable"):
         return "unreachable"
     states = answer.get("stdout_lines", [])

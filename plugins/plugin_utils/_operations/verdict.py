@@ -16,6 +16,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers
     Looks,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.diagnosis import diagnose_cluster
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.faults import Kind
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.summary import NOT_CHECKED
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
@@ -29,6 +30,7 @@ FEW = 5  # symptoms of one kind
 MORE = {
     "route": "routes without a healthy instance at a balancer",
     "inactive_agent": "inactive agents with tasks",
+    "awaited_agent": "agents for which the master waits",
     "crashing": "jobs with crashing tasks",
     "waiting": "jobs with waiting tasks",
 }
@@ -39,7 +41,7 @@ class Verdict:
     problems: list[str] = field(default_factory=list)  # only these decide the exit code
     advice: list[str] = field(default_factory=list)
     traces: list[str] = field(default_factory=list)  # of daemons whose cause is unknown
-    is_incomplete: bool = False  # whether the only problem is that machines were left out
+    is_incomplete: bool = False  # whether the only problem is that machines were left out, or are silent
 
 
 def shorten(lines: list[str]) -> list[str]:
@@ -92,7 +94,10 @@ def judge_daemons(
         commands = [step for step in commands if step.playbook != "site"]
     refusals = shorten(remedies.quote_refusals(found.faults, findings, commands)) if problems else []
     advice = [*found.outside, *refusals, *map(str, commands)]
-    is_incomplete = bool(left_out) and not problems
+    silent = [fault for fault in found.faults if fault.kind == Kind.SILENT]
+    # Silence is no proof of an outage. What another machine saw of the daemons is.
+    only_silent = len(problems) == len(silent) > 0 and (state.get("unasked", False) or not state["problems"])
+    is_incomplete = only_silent or (bool(left_out) and not problems)
     if left_out:
         problems += [f"{host}: {NOT_CHECKED}, because this run leaves out the machine" for host in left_out]
         advice.append("Run aurora.cluster.status without --limit.")

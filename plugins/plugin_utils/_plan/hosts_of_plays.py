@@ -53,9 +53,17 @@ def unseen(
     return found
 
 
+def is_silent(variables: Mapping[str, Any]) -> bool:
+    """Return whether a task has exceeded status_timeout on a machine (playbooks/_parts/tasks/no_answer.yml)."""
+    return "exceeded" in (variables.get("_common_machine") or {})
+
+
 def is_unreachable(machine: Mapping[str, Any]) -> bool:
-    """The filter _is_unreachable: return whether the connection failed in a task of machine_info, or in Ansible's cleanup after it."""
-    return bool(machine.get("connection_failed") or machine.get("unreachable"))
+    """The filter _is_unreachable: return whether the connection failed in a task of machine_info, or in Ansible's cleanup after it.
+
+    A silent machine counts too, because no play may wait for it again.
+    """
+    return bool(machine.get("connection_failed") or machine.get("unreachable") or machine.get("exceeded"))
 
 
 def list_unreachable(hostvars: Any) -> list[str]:
@@ -143,7 +151,7 @@ def list_acl_hosts(hostvars: Any, groups: Mapping[str, list[str]]) -> list[str] 
     """The filter _acl_hosts: return one secured ZooKeeper server that served when this command looked at it."""
     for host in groups.get("zookeeper", []):
         seen = find_look(raw(hostvars, host), "zookeeper")
-        if is_healthy(seen) and (seen["settings"] or {}).get("security"):
+        if is_healthy(seen) and (seen["settings"] or {}).get("security") and not is_silent(raw(hostvars, host)):
             return [host]
     return "all:!all"
 

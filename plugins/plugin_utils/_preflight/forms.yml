@@ -65,7 +65,7 @@
 - variables: [cluster_monitoring_mail_server]
   value: "[^\\s:/]+:[0-9]+"
   is: a host and port, such as localhost:25
-- variables: ["cluster_balancer_*_timeout", backup_pause_timeout]
+- variables: ["cluster_balancer_*_timeout", backup_pause_timeout, status_timeout]
   value: "0*[1-9]\\d{0,5}"
   is: a number of seconds from 1 to 999999
 - variables: [cluster_balancer_stop_wait]

@@ -21,6 +21,7 @@ USERS = {
     "backup_schedule": ("backup_schedule",),
     "import_timeout": ("import_jobs", "replace_scheduler"),
     "machines": ("drain", "undrain", "remove"),
+    "status_timeout": ("status", "state", "collect"),
 }
 
 

@@ -72,12 +72,44 @@ def test_servers_with_different_data_are_named_also_beside_another_fault(cluster
     assert diagnose(cluster) == (["c: mesos-master is stopped", diverged], ["", SITE])
 
 
+def silence(cluster, hosts):
+    for host in hosts:
+        cluster[host] = {"ansible_facts": {}, "_common_machine": {"exceeded": 300}}
+    return [f"{host}: does not answer within 300 s, so its state is unknown" for host in hosts]
+
+
+@pytest.mark.parametrize("hosts", ["c", "bc", "abc"])
+def test_a_silent_machine_is_no_proof_of_anything(cluster, hosts):
+    lines = silence(cluster, hosts)
+    status = cluster_status(GROUPS, cluster, ["/backups/example-20260101T000000Z"])
+    assert (status["headline"].endswith("checked only in part"), status["problems"]) == (True, lines)
+    assert (diagnose(cluster)[1], status["machines"]["c"]["state"]) == ([""], "does not answer")
+    assert ("no machine could ask" in dict(status["facts"])["Tasks"]) == (hosts == "abc")
+
+
+def test_members_that_wait_for_silent_machines_are_not_restarted(cluster):
+    lines = silence(cluster, "bc")
+    for component in DAEMONS:
+        put(cluster, "a", component)
+    cluster["a"][answers.STATE]["problems"] = ["zookeeper has no leader"]
+    assert diagnose(cluster) == (lines, [""])
+    assert cluster_status(GROUPS, cluster, [])["headline"].endswith("is unhealthy")
+
+
+def test_a_fault_beside_a_silent_machine_is_named_and_only_the_others_are_examined(cluster):
+    cluster["c"]["_common_machine"] = {"exceeded": 300}  # after its look
+    put(cluster, "a", "mesos_slave", "down", unit_active=False)
+    status = cluster_status(GROUPS, cluster, [])
+    assert (status["headline"].endswith("is unhealthy"), status["problems"][1]) == (True, "a: mesos-agent is stopped")
+    assert answers.list_hosts_to_examine(cluster, GROUPS) == ["a", "b"]
+
+
 def test_only_the_machine_that_is_cut_off_is_blamed(cluster):
     for component in DAEMONS:
         put(cluster, "a", component)
     for host, peer in ("ab", "ac", "ba", "ca"):
         cluster[host][answers.OUTAGE]["connections"][peer]["zookeeper"] = f"{peer}:2181: timed out"
-    assert diagnose(cluster) == (["a: cannot reach b, c (from a to b:2181: timed out)"], [""])
+    assert diagnose(cluster) == (["a: cut off from b, c (from a to b:2181: timed out)"], [""])
     assert answers.choose_asker(cluster, GROUPS, GROUP) == "b"
     assert answers.list_hosts_to_examine(cluster, GROUPS) == GROUP
 

@@ -39,6 +39,7 @@ class Cluster:
     def __init__(self):
         self.waiting, self.tasks, self.ended, self.agents, self.calls = [], [], [], [], []
         self.servers = {"one": [], "two": []}  # balancer -> status and reason of each instance
+        self.awaited = []
         self.error, self.running, self.has_master = None, 0, True
 
     def ask(self, _host, _port, call, arguments):
@@ -61,6 +62,7 @@ class Cluster:
             "members": {"aurora_scheduler": {"follower": {}, "leader": leader}, "cluster_balancer": answers},
             "agents": self.agents,
             "tasks": self.tasks,
+            "awaited": self.awaited,
             "crash_loops": find_crash_loops({"tasks": self.tasks, "completed_tasks": self.ended}, NOW),
         }
         members = {"cluster_balancer": [{"host": host, "ports": [8190]} for host in self.servers]}
@@ -186,6 +188,15 @@ def test_only_tasks_of_the_inactive_agent_count(sound, busy, drained, count):
     ]
     sound.tasks = [{**make_task("RUNNING", 900), "agent_id": busy}]
     assert sound.judge()[1:] == ["- a: the master lists 1 task on the inactive agent S0"] * count
+
+
+def test_an_empty_route_is_not_healthy_while_the_master_lacks_the_tasks_of_an_old_agent(new):
+    new.running, new.awaited = 2, [{"name": "a", "id": "S0", "lacking": 2}]
+    assert new.judge()[:3] == [
+        SUFFERS,
+        "- a: the master still waits for the agent S0. In all, it lacks 2 tasks that the scheduler calls running",
+        f"- one: the route * has no healthy instance at this balancer. Whether {JOB} has tasks is unknown",
+    ]
 
 
 def test_a_thousand_jobs_get_a_short_list_and_scripts_get_all(sound):

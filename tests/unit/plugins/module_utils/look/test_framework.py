@@ -79,3 +79,23 @@ def test_the_tasks_that_the_scheduler_calls_running_must_exist(claimed, unreacha
     aurora = {"tasks": [{"state": "TASK_RUNNING"}], "unreachable_tasks": [{}] * unreachable}
     state = {"frameworks": [aurora], "recovered_slaves": [{}] * awaited}
     assert framework.is_stale(state, aurora, claimed, lambda: running) == is_stale
+
+
+@pytest.mark.parametrize(
+    ("awaited", "waited", "claimed", "running", "named"),
+    [
+        pytest.param("a", 5, 3, 1, "a", id="the machine has registered anew"),
+        pytest.param("b", 121, 3, 1, "b", id="the agent stays away"),
+        pytest.param("b", 119, 3, 1, "", id="an ordinary election"),
+        pytest.param("ab", 5, 3, 1, "", id="the tasks may be on the agent that returns"),
+        pytest.param("a", 500, 1, 1, "", id="the agent had no task"),
+        pytest.param("a", 500, 3, 3, "", id="hidden by ACLs"),
+        pytest.param("", 500, 3, 1, "", id="no agent is awaited"),
+    ],
+)
+def test_an_awaited_agent_counts_only_if_it_is_overdue_and_tasks_are_lacking(awaited, waited, claimed, running, named):
+    aurora = {"tasks": [{"state": "TASK_RUNNING"}]}
+    recovered = [{"hostname": name, "id": "S0"} for name in awaited]
+    state = {"frameworks": [aurora], "slaves": [{"hostname": "a"}], "recovered_slaves": recovered, "elected_time": 1000}
+    found = framework.list_overdue_agents(state, aurora, claimed, lambda: running, 1000 + waited)
+    assert found == [{"name": name, "id": "S0", "lacking": 2} for name in named]
