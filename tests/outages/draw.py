@@ -24,6 +24,8 @@ NAMED = {
     "resources": "edited-resources:mesos_slave:node3",
     "port": "taken-port:node2",
     "owner": "root-owned:zookeeper:follower",
+    "stalled-disk": "stalled-disk:node3",
+    "hanging-requests": "hanging-requests",
 }
 ROUNDS = (*map(str, SEEDS), *NAMED)
 ALL_KINDS = {**MISTAKES, **KINDS}  # the mistakes begin first, because they need a working cluster

@@ -190,7 +190,7 @@ class ReadOnlyDisk(Fault):
 class CutOff(Fault):
     """As in a drill, the machine drops all packets from and to its peers. The controller reaches all."""
 
-    causes, isolates = ("cannot reach",), True
+    causes, isolates = ("cut off from",), True
 
     def begin(self) -> None:
         self.run("command -v nft || apt-get install --yes --no-install-recommends nftables")

@@ -56,6 +56,20 @@ def break_disk(cluster: Cluster, machine: str) -> None:
     Path("/sys/fs/ext4", Path(device).name, "trigger_fs_error").write_text("outage test")
 
 
+def freeze_disk(cluster: Cluster, machine: str, longest: int) -> None:
+    """Let all writes to the disk wait. The machine thaws it after `longest` seconds, also if the test is killed."""
+    [device] = list_devices(find_image(cluster, machine))
+    number = os.stat(device).st_rdev
+    cluster.run_on(machine, f"test $(mountpoint --fs-devno {DISK}) = {os.major(number)}:{os.minor(number)}")
+    cluster.run_on(machine, f"systemd-run --collect --on-active={longest} fsfreeze --unfreeze {DISK}")
+    cluster.run_on(machine, f"fsfreeze --freeze {DISK}")
+
+
+def thaw_disk(cluster: Cluster, machine: str) -> None:
+    """This fails, and does no harm, if the disk is not frozen."""
+    cluster.try_on(machine, f"mountpoint {DISK} && fsfreeze --unfreeze {DISK}")
+
+
 def has_power(cluster: Cluster, machine: str) -> bool:
     try:
         pid = (cluster.scenario.state / "machines" / machine / "process.pid").read_text().strip()
@@ -100,5 +114,7 @@ def erase(cluster: Cluster, machine: str) -> None:
 
 def destroy(cluster: Cluster) -> None:
     for image in cluster.scenario.state.glob("machines/*/disk.img"):
+        if has_power(cluster, image.parent.name):
+            thaw_disk(cluster, image.parent.name)  # or its daemons could not end
         release_disk(image)  # the kernel waits until the machine has ended
     cluster.play("destroy")

@@ -3,10 +3,12 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
+import threading
 
 from outages import machines, truth, workload
-from outages.cluster import Failed, require
+from outages.cluster import LONGEST_RUN, Failed, require
 from outages.faults import STATE, Fault
 from outages.machines import DISK
 
@@ -98,6 +100,48 @@ class RewrittenHosts(Fault):
         machines.reboot(self.cluster, self.machine)
 
 
+class StalledDisk(Fault):
+    """As a network volume does it. Which daemons still answer depends on their next write, so no alert is due."""
+
+    causes, alerts, isolates = ("so its state is unknown",), "", True
+
+    def begin(self) -> None:
+        machines.freeze_disk(self.cluster, self.machine, LONGEST_RUN)
+
+    def end(self) -> None:
+        machines.thaw_disk(self.cluster, self.machine)
+
+
+class HangingRequests(Fault):
+    """The instances pass their check, and answer none of the clients' requests: these ask for a named pipe without a writer."""
+
+    causes, lasts = (), False
+    alerts, cluster_alert = "", "RouteFailsRequests"
+
+    def list_harmed(self, daemon: str) -> list[str]:
+        return []
+
+    def run_in_sandboxes(self, script: str) -> None:
+        for process in workload.list_processes(self.cluster, self.cluster.machines):
+            if "web" in process.instance:
+                self.cluster.run_on(process.machine, f"cd /proc/{process.pid}/cwd; {script}")
+
+    def send_requests(self) -> None:
+        while not self.ended.is_set():
+            for balancer in self.cluster.balancers:
+                with contextlib.suppress(*truth.NO_ANSWER):  # like most clients, it gives up before the balancer
+                    truth.fetch(self.cluster, balancer, 80, "/hang")
+
+    def begin(self) -> None:
+        self.ended = threading.Event()
+        self.run_in_sandboxes("mkfifo hang")
+        threading.Thread(target=self.send_requests, daemon=True).start()
+
+    def end(self) -> None:
+        self.ended.set()
+        self.run_in_sandboxes("exec 3<>hang; rm hang")  # a writer releases the waiting requests
+
+
 MISTAKES: dict[str, type[Fault]] = {
     "no-executor": NoExecutor,
     "noexec": Noexec,
@@ -106,4 +150,6 @@ MISTAKES: dict[str, type[Fault]] = {
     "taken-port": TakenPort,
     "root-owned": RootOwned,
     "rewritten-hosts": RewrittenHosts,
+    "stalled-disk": StalledDisk,
+    "hanging-requests": HangingRequests,
 }

@@ -11,7 +11,7 @@ from outages.cluster import Failed, Outcome
 from outages.faults import CutOff, Fault, PowerCut
 
 HEAD = re.compile(
-    r"^(?:\S+ is (?P<word>healthy|unhealthy:)|The daemons of \S+ serve, but .*:)$\n?"
+    r"^(?:\S+ (?:is|was) (?P<word>healthy|unhealthy:|checked only in part:)|The daemons of \S+ serve, but .*:)$\n?"
     r"(?P<lines>(?:[- ] .*\n)*)(?:What to do:\n(?P<advice>(?:[- ] .*\n)*))?",
     re.MULTILINE,
 )
@@ -19,6 +19,7 @@ HEAD = re.compile(
 SYNONYMS = {
     "disk is full": "no space left|has only [0-9]+ mib free",
     "is stopped": "is down",
+    "cut off from": "cannot reach",
     "does not answer": "timed out",
     "is not installed": "not deployed",
     "unreachable": "does not answer .*start the machine|failed to connect to the host",
@@ -59,7 +60,7 @@ def read_manual_steps(said: str) -> list[ManualStep]:
 def read_verdict(outcome: Outcome) -> Verdict:
     if not (head := HEAD.search(outcome.said)):
         raise Failed(f"status gave no verdict: {outcome.said[-600:]}")
-    healthy = head["word"] != "unhealthy:"
+    healthy = head["word"] in ("healthy", None)
     if healthy != (outcome.status == 0):
         raise Failed(f"status says `{head[0].splitlines()[0]}` and ends with {outcome.status}")
     lines, commands = (
