@@ -5,7 +5,7 @@
 # `_run_changes` says whether it has where the plan does not, and `_run_planned: false` that nothing of the plan is carried out, so that nothing in it is
 # refused. With `_run_shown: false` the plan is not shown either, because a playbook has another one.
 # With `_run_configures: false` the playbook writes no settings, so it does not need the teams' passwords.
-# With `_run_writes_hosts` the playbook imports hosts.yml, so the plan refuses to cut off a working agent.
+# With `_run_writes_hosts` the playbook imports hosts.yml or changes the agents' login, so the plan refuses to cut off a working agent.
 - name: Detect the monitoring machine
   ansible.builtin.import_playbook: monitored.yml
 

@@ -14,7 +14,7 @@ REFUSAL = "mesos_slave on two: the agent runs tasks"
 
 @pytest.mark.operation
 @pytest.mark.xdist_group("a missing agent")
-@pytest.mark.parametrize("cluster", [Layout("some together")], indirect=True, ids=str)
+@pytest.mark.parametrize("cluster", [Layout("some together", security="tls")], indirect=True, ids=str)
 def test_a_failed_source_cuts_off_no_agent_with_tasks(cluster):
     def is_refused(playbook, *options):
         done = cluster.play(playbook, Run(), "-i", str(source), *options)
@@ -36,7 +36,17 @@ def test_a_failed_source_cuts_off_no_agent_with_tasks(cluster):
     source.write_text("mesos_slave:\n\thosts:\n")
     assert not is_refused("plan"), "an empty agent may go"
     cluster.run_command("one", f"echo {cluster.addresses['two']} >{CLUSTER}/busy=two")
-    for playbook in ("site", "plan", "resize", "mesos_master", "mesos_slave", "devtools", "reconfigure"):
+    for playbook in (
+        "site",
+        "plan",
+        "resize",
+        "mesos_master",
+        "mesos_slave",
+        "devtools",
+        "reconfigure",
+        "rotate",
+        "secure",
+    ):
         assert is_refused(playbook), playbook
     assert is_refused("plan", "-e", "firewall_enabled=false")
     assert is_refused("plan", "-e", "hosts_manage=false")

@@ -19,7 +19,7 @@ from .rows import LEFT, REFUSED, Row
 
 AGENT = "mesos_slave"
 REASON = (
-    "the agent runs tasks, but the inventory lacks its machine, so this run would take it out of the firewalls or hosts files. "
+    "the agent runs tasks, but the inventory lacks its machine, so this run would shut the agent out. "
     "If an inventory source could not be read, fix the source. Otherwise put the machine back, and run aurora.cluster.remove. "
     "To shut the machine out immediately, run aurora.cluster.firewall and aurora.cluster.hosts."
 )
