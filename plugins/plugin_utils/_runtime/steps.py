@@ -16,6 +16,8 @@ REPEATED = {
     "private_key_file": "--private-key",
     "vault_ids": "--vault-id",
     "vault_password_files": "--vault-password-file",
+    "become_password_file": "--become-password-file",
+    "connection_password_file": "--connection-password-file",
     "ask_vault_pass": "--ask-vault-pass",
     "ask_pass": "--ask-pass",
     "become_ask_pass": "--ask-become-pass",
@@ -28,7 +30,7 @@ WITHHELD = {
     "scp_extra_args": "--scp-extra-args",
 }
 # These variables of the environment select the cluster too, and may have been set only for this command.
-SELECTORS = ("ANSIBLE_CONFIG", "ANSIBLE_INVENTORY", "CLUSTER")
+SELECTORS = ("ANSIBLE_CONFIG", "ANSIBLE_INVENTORY", "CLUSTER", "CLOUDSTACK_CONFIG", "CLOUDSTACK_REGION")
 
 
 def list_repeated_options() -> list[str]:

@@ -26,7 +26,7 @@ def test_a_plain_run_prints_a_plain_command():
     assert write_command("site") == SITE
 
 
-@pytest.mark.parametrize("name", ["ANSIBLE_CONFIG", "ANSIBLE_INVENTORY", "CLUSTER"])
+@pytest.mark.parametrize("name", ["ANSIBLE_CONFIG", "ANSIBLE_INVENTORY", "CLUSTER", "CLOUDSTACK_REGION"])
 def test_the_pasted_command_has_the_selection_of_the_environment(monkeypatch, tmp_path, name):
     (tmp_path / "ansible-playbook").write_text(f"#!/bin/sh\nprintenv {name}\n")
     (tmp_path / "ansible-playbook").chmod(0o755)
