@@ -149,7 +149,7 @@ def test_other_runs_leave_no_record(script, status):
 def test_a_damaged_line_is_not_ignored():
     write_records(*REQUIRED)
     done = run("echo failed long-ha >>tests/records.txt; tools/release_gate.py")
-    assert (done.returncode, done.stderr.partition(": ")[0]) == (1, "tests/records.txt:13")
+    assert (done.returncode, done.stderr.partition(": ")[0]) == (1, f"tests/records.txt:{len(REQUIRED) + 1}")
 
 
 def test_a_changed_source_behind_a_link_needs_a_new_revision():
