@@ -70,6 +70,16 @@ def test_a_writer_leaves_its_reader_no_half_line(execute, writer):
     assert read_result(program) == ["26"]
 
 
+def test_a_loop_does_not_go_on_after_its_step_was_ended(execute):
+    consumer = f"""bash -c 'trap "sleep 2; exit" TERM; echo result; {IDLE}'"""
+    step = """bash -c 'trap "exit 20" TERM; echo kept >result; touch fed; sleep 1000 & wait'"""
+    loop = f"while read file; do {step}; rm $file; done"
+    program = execute({"name": "main", "cmdline": f"{consumer} | {loop}"}, script=SCRIPT)
+    shut_down(program, "fed")
+    assert program.wait(50) == 0
+    assert read_result(program) == ["kept"]
+
+
 def test_a_program_behind_a_wrapper_gets_its_signal(execute):
     program = f"""bash -c 'trap "echo saved >result; exit" TERM; {IDLE}'"""
     program = execute({"name": "main", "cmdline": f"trap : TERM; {program}; exit"}, script=SCRIPT)

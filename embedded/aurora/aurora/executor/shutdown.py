@@ -38,6 +38,7 @@ class Shutdown:
         """Only a writer with a handler may have more to deliver, and only its readers without a handler wait for that.
 
         A reader with a handler would outlive its signal, and could take a line that its writer has cut for a whole line.
+        A shell must not outlive the signal of its child: in `rsync $file …; rm $file`, the shell would go on.
         """
         if self.has_begun() and not self.told:
             self.present = self.present | living  # with the processes that have started during the notice
@@ -48,7 +49,10 @@ class Shutdown:
         readers: set[int] = set()
         for writer in handlers:
             readers |= find_downstream(writer, pipes)
-        self.waiting |= (readers | below(readers)) - handlers
+        for reader in readers:
+            family = {reader} | below([reader])
+            if family.isdisjoint(handlers):
+                self.waiting |= family
         return owed - self.waiting
 
     def signal_overdue(self) -> None:
