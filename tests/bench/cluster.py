@@ -81,6 +81,7 @@ SECTION = """{table}
 DETAILS = """{table}
 
 - The shell provisioner gets the list of the packages that the first deployment installed. The measurement fails if a machine ends with other packages.
+- The cores are partly idle in a first deployment, because the components start one after another.
 - **The cores**: seconds of all cores together, from `/proc/stat`, in the run with the median time. *Stolen* is the time that a hypervisor gave to others.
 - **To RUNNING**: from the start of the client to the scheduler's record of that state. `aurora job list` shows what the client's start and one call take.
 """
