@@ -5,6 +5,7 @@ import signal
 
 import pytest
 import test_executor
+from aurora.executor.pipes import Pipe, sort_readers_first
 from aurora.executor.processes import below, tell
 from conftest import free_port, until
 
@@ -80,6 +81,29 @@ def test_a_loop_does_not_go_on_after_its_step_was_ended(execute):
     assert read_result(program) == ["kept"]
 
 
+def test_a_loop_does_not_go_on_without_its_reader(execute):
+    consumer = f"""bash -c 'trap "sleep 3; exit" TERM; echo kept >result; echo result; {IDLE}'"""
+    loop = "while read file; do until [ -e ended ]; do sleep 0.1; done; sleep 1; cat $file; rm $file; done"
+    shipper = """bash -c 'trap "touch ended; exit" TERM; touch fed; read row'"""
+    program = execute({"name": "main", "cmdline": f"{consumer} | {loop} | {shipper}"}, script=SCRIPT)
+    shut_down(program, "fed")
+    assert program.wait(50) == 0
+    assert read_result(program) == ["kept"]
+
+
+@pytest.mark.parametrize(
+    ("handler", "loaded"), [("", ["row", "COMMIT"]), ('trap "exit 1" TERM;', [])], ids=["plain", "with a handler"]
+)
+def test_a_writer_does_not_commit_a_dump_that_was_ended(execute, handler, loaded):
+    dump = f"bash -c '{handler} touch up; until [ -e go ]; do sleep 0.1; done; sleep 1; echo row'"
+    watcher = {"name": "watcher", "cmdline": f'trap "touch go; exit" TERM; {IDLE.replace("up;", "fed;")}'}
+    main = {"name": "main", "cmdline": f"(trap : TERM; {dump}; sleep 0.5; echo COMMIT) | cat >result"}
+    program = execute(main, watcher, script=SCRIPT)
+    shut_down(program, "fed")
+    assert program.wait(50) == 0
+    assert read_result(program) == loaded
+
+
 def test_a_program_behind_a_wrapper_gets_its_signal(execute):
     program = f"""bash -c 'trap "echo saved >result; exit" TERM; {IDLE}'"""
     program = execute({"name": "main", "cmdline": f"trap : TERM; {program}; exit"}, script=SCRIPT)
@@ -106,3 +130,8 @@ def test_a_final_process_that_runs_already_gets_its_signal(execute):
     shut_down(program)
     assert program.wait(50) == 0
     assert read_result(program) == ["saved"]
+
+
+def test_a_shell_gets_its_signal_before_its_child():
+    """Otherwise the shell could run its next command. 10 feeds the loop 20, whose step 30 has the same input."""
+    assert sort_readers_first({10, 20, 30, 40, 50}, [Pipe(readers={20, 30}, writers={10})]) == [20, 30, 10, 40, 50]

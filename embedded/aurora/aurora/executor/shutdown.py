@@ -17,12 +17,25 @@ NOTICE = 2  # seconds that leaving ZooKeeper, the last requests and the lifecycl
 OVERDUE = 15  # seconds after which every process has had SIGTERM
 
 
+def find_spared(writer: int, other_handlers: set[int], pipes: Collection[Pipe]) -> set[int]:
+    """Return the rest of a pipeline whose first program alone handles SIGTERM, and so may have more to deliver.
+
+    Any other pipeline gets the signal as a whole. A survivor would go on without its neighbour, as in `rsync $file …; rm $file`.
+    """
+    readers = find_downstream(writer, pipes)
+    if not readers or any(pipe.writers and pipe.is_input_of(writer) for pipe in pipes):
+        return set()
+    rest = readers | below([writer, *readers])
+    feeders = {pid for pipe in pipes if pipe.readers & readers for pid in pipe.writers}
+    return rest - {writer} if other_handlers.isdisjoint(rest | feeders) else set()
+
+
 @dataclass
 class Shutdown:
     began: float = math.inf
     present: set[int] = field(default_factory=set)  # without what a handler starts for its clean-up
     told: set[int] = field(default_factory=set)
-    waiting: set[int] = field(default_factory=set)  # these readers follow the rules of every stop
+    waiting: set[int] = field(default_factory=set)  # these follow the rules of every stop
 
     def has_begun(self) -> bool:
         return self.began < math.inf
@@ -35,24 +48,15 @@ class Shutdown:
         return min(deadline, self.began + NOTICE)
 
     def find_due(self, living: set[int], pipes: Collection[Pipe], is_late: bool) -> set[int]:
-        """Only a writer with a handler may have more to deliver, and only its readers without a handler wait for that.
-
-        A reader with a handler would outlive its signal, and could take a line that its writer has cut for a whole line.
-        A shell must not outlive the signal of its child: in `rsync $file …; rm $file`, the shell would go on.
-        """
+        """Return the processes that get SIGTERM now, whatever the rules of every stop say."""
         if self.has_begun() and not self.told:
             self.present = self.present | living  # with the processes that have started during the notice
         owed = living & self.present - self.told
         if is_late or owed <= self.waiting:
             return owed if is_late else set()
         handlers = {pid for pid in living if handles_signal(pid, signal.SIGTERM)}
-        readers: set[int] = set()
         for writer in handlers:
-            readers |= find_downstream(writer, pipes)
-        for reader in readers:
-            family = {reader} | below([reader])
-            if family.isdisjoint(handlers):
-                self.waiting |= family
+            self.waiting |= find_spared(writer, handlers - {writer}, pipes)
         return owed - self.waiting
 
     def signal_overdue(self) -> None:
@@ -61,4 +65,4 @@ class Shutdown:
         spared = self.waiting if waited < OVERDUE else set()
         if waited > NOTICE + 1 and (due := self.present - self.told - spared):
             self.told |= due
-            tell(below([os.getpid()]) & due, signal.SIGTERM)
+            tell(sorted(below([os.getpid()]) & due), signal.SIGTERM)
