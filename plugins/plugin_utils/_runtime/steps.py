@@ -47,6 +47,8 @@ def list_repeated_options() -> list[str]:
         if values is True:
             words.append(option)
             continue
+        if values == getattr(constants, name.upper(), None):  # a file of ansible.cfg, which would clash with --ask-…
+            continue
         for value in [values] if isinstance(values, str) else values:
             words += [option, value]
     method = context.CLIARGS.get("become_method")
