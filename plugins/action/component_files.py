@@ -7,6 +7,7 @@ A task without `role` or `about` names its files itself, and goes straight to th
 
 from __future__ import annotations
 
+from base64 import b64encode
 from typing import Any
 
 from ansible.errors import AnsibleActionFail
@@ -79,6 +80,8 @@ class ActionModule(ComponentAction):
             for warning in list_unshared_settings(role, task_vars):
                 Display().warning(warning)
         component, options = self.build_component(self._task.args, task_vars)
+        if name := options.get("netrc"):
+            options["netrc"] = b64encode(self._templar.template(task_vars[name]).encode()).decode()
         if component is None:
             return self._execute_module("aurora.cluster.component_files", options, task_vars=task_vars)
         fact = f"aurora_cluster_{component.about['component']}"

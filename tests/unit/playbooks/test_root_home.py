@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import base64
 import json
 import os
 import sys
@@ -23,14 +24,14 @@ def home(tmp_path):
     return tmp_path / "new home"
 
 
-def play(home, tasks, *options, **variables):
+def play(home, tasks, *options, callback="aurora.cluster.brief", **variables):
     variables |= {"ansible_python_interpreter": sys.executable, "ansible_pipelining": True}
     only = {"hosts": "all", "gather_facts": False, "environment": {"HOME": str(home)}, "vars": variables}
     playbook = home.with_name("play.yml")
     playbook.write_text(json.dumps([{**only, "tasks": tasks}]))
     home.with_name("hosts").write_text("[aurora_scheduler]\none\n")
     command = ["ansible-playbook", "-i", home.with_name("hosts"), "-c", "local", playbook, *options]
-    done = run_ansible(command, ROOT, {**os.environ, "ANSIBLE_STDOUT_CALLBACK": "aurora.cluster.brief"})
+    done = run_ansible(command, ROOT, {**os.environ, "ANSIBLE_STDOUT_CALLBACK": callback})
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout + done.stderr
 
@@ -62,3 +63,13 @@ def test_the_first_login_is_written_without_a_warning(home):
     assert (home / ".netrc").read_text() == block
     play(home, [{**task, "vars": {**secured, "_common_login": False}}])
     assert (home / ".netrc").read_text() == ""
+
+
+def test_no_callback_sees_the_login(home, monkeypatch):
+    monkeypatch.setenv("ANSIBLE_DISPLAY_ARGS_TO_STDOUT", "true")
+    monkeypatch.setenv("ANSIBLE_DISPLAY_SKIPPED_HOSTS", "false")  # the title then has the templated arguments
+    secured = {"_common_secured": True, "_common_login": True, "_common_secrets": {"operator": "hush"}}
+    task = {"ansible.builtin.include_role": {"name": "aurora.cluster._common", "tasks_from": "netrc"}}
+    said = play(home, [{**task, "vars": secured}], callback="default")
+    assert "netrc=" in said
+    assert base64.b64encode((home / ".netrc").read_bytes()).decode()[:40] not in said
