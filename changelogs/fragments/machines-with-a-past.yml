@@ -4,8 +4,7 @@ bugfixes:
     daemons without the names. ``site`` renews the unit, and so does ``update_machines`` before a release upgrade.
   - mesos_master, mesos_slave - if the machine's address came after the daemons, they settled on ``127.0.1.1``. They now wait for the address. Both
     restart once for this change.
-  - executor - at a shutdown with cgroup version 2, a pipeline lost what its consumer wrote after SIGTERM, and the network could stop before the task.
-    The executor now stops the task. A pipeline still needs a drain if more than its first program handles SIGTERM.
+  - executor - at a shutdown, the network could stop before a task had ended. With cgroup version 2, it now stays. A pipeline still needs a drain.
   - data disks - after data had moved behind a link or to a deeper mount, the check kept the daemon from starting without the old disk.
   - data disks - the check missed an absent disk at ``/var`` or ``/var/lib``. Its record is now in ``/etc/aurora-cluster-mounts`` too.
   - site - an interrupted installation left a ``policy-rc.d`` that kept Debian's updates from restarting services. The next run now removes it, and

@@ -16,11 +16,6 @@ plain() {
   idle plain
 }
 
-consumer() {
-  trap 'trap "" TERM; sleep 1; seq 20; exit' TERM
-  idle queue
-}
-
 # Its present piece of work takes longer than any shutdown.
 slow_writer() {
   trap : TERM

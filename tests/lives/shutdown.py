@@ -10,7 +10,7 @@ from outages.cluster import Failed
 from . import jobs
 from .life import HERE, Life
 
-SERVICES = ("plain", "queue", "batch", "list", "hanging")
+SERVICES = ("plain", "batch", "list", "hanging")
 SHAPES = (*SERVICES, "once")
 LONGEST_DELAY = 5  # seconds from the stop of a task's scope to the SIGTERM of a plain program
 WHOLE_LINE = len("/srv/shop/customers/000001")
@@ -32,8 +32,6 @@ def find_stop_of_scope(life: Life, shape: str) -> float:
 
 def list_losses(life: Life) -> list[str]:
     losses = []
-    if len(loaded := read_lines(life, "loaded")) != 20:
-        losses.append(f"the loader got {len(loaded)} of the 20 lines that its consumer wrote after SIGTERM")
     if len(batched := read_lines(life, "batched")) < 28:
         losses.append(f"the reader of a slow writer stored {len(batched)} of 28 rows")
     if cut := [line for line in read_lines(life, "handled") if len(line) != WHOLE_LINE]:
@@ -50,7 +48,7 @@ def list_losses(life: Life) -> list[str]:
 
 
 def shut_down_under_pipelines(life: Life) -> None:
-    life.shell(f"cd {jobs.DIRECTORY}; rm --force *.up loaded batched handled network signalled")
+    life.shell(f"cd {jobs.DIRECTORY}; rm --force *.up batched handled network signalled")
     life.write(f"{jobs.DIRECTORY}/shapes.sh", (HERE / "shapes.sh").read_text())
     for shape in SHAPES:
         jobs.submit_job(life, "job create", shape)
