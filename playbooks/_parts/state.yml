@@ -52,6 +52,9 @@
           delegate_facts: true
           vars:
             _run_answer: "{{ __aurora_cluster_state if __aurora_cluster_state is failed else __aurora_cluster_routes }}"
+            _run_error: >-
+              On {{ hostvars | aurora.cluster._asker(groups, ansible_play_hosts) }}:
+              {{ _run_answer.msg | default('') }} {{ _run_answer.module_stderr | default('') }}
 
 - name: Detect the monitoring machine
   ansible.builtin.import_playbook: monitored.yml

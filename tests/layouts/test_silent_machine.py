@@ -66,6 +66,13 @@ def test_collect_writes_the_rest_and_fails(cluster, machine, module, reports):
         assert sum(name.endswith("/units.txt") for name in opened.getnames()) == reports
 
 
+def test_another_failure_names_the_machine_and_its_error(cluster):
+    slow = slow_down(cluster, "one", "cluster_state")
+    cluster.run_command("one", """sed -i 's/sleep "$pause"/echo boom >\\&2; exit 1/' /etc/python""")
+    done = cluster.play("status", slow)
+    assert (done.returncode, "On one:" in done.stdout, "boom" in done.stdout) == (2, True, True), done.stdout[-4000:]
+
+
 def test_backup_waits_longer_than_the_limit(cluster):
     slow = slow_down(cluster, "two", "machine_info", pause=5)
     done = cluster.play("backup", slow, "-e", "status_timeout=1")
