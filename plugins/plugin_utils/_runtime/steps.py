@@ -22,6 +22,8 @@ REPEATED = {
     "ask_pass": "--ask-pass",
     "become_ask_pass": "--ask-become-pass",
 }
+# Ansible refuses both options together, but one of them can come from ansible.cfg.
+ASKED_INSTEAD = {"become_password_file": "become_ask_pass", "connection_password_file": "ask_pass"}
 # These are never printed, because they can hold a password.
 WITHHELD = {
     "ssh_common_args": "--ssh-common-args",
@@ -47,7 +49,7 @@ def list_repeated_options() -> list[str]:
         if values is True:
             words.append(option)
             continue
-        if values == getattr(constants, name.upper(), None):  # a file of ansible.cfg, which would clash with --ask-…
+        if name in ASKED_INSTEAD and context.CLIARGS.get(ASKED_INSTEAD[name]):
             continue
         for value in [values] if isinstance(values, str) else values:
             words += [option, value]

@@ -7,7 +7,7 @@ import os
 import subprocess
 
 import pytest
-from ansible import constants, context
+from ansible import context
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.recovery_terms import FROM_BACKUP
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.steps import quote_command, write_command
 
@@ -64,9 +64,8 @@ def test_an_option_that_can_hold_a_password_is_only_named(given, name, value, op
         assert "hunter2" not in said
 
 
-def test_only_a_password_file_of_the_command_line_is_repeated(given, monkeypatch):
+def test_a_password_file_is_not_repeated_beside_the_question(given):
     """Ansible refuses a command with both options."""
-    monkeypatch.setattr(constants, "BECOME_PASSWORD_FILE", "/configured")
     given |= {"become_password_file": "/configured", "become_ask_pass": True}
     assert write_command("site") == "Run: ansible-playbook --ask-become-pass aurora.cluster.site"
     given |= {"become_password_file": "/given", "become_ask_pass": False}
