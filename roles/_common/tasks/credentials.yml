@@ -3,3 +3,4 @@
   aurora.cluster.component_files:
     directories: {/etc/aurora-cluster: {owner: root, group: root, mode: "0755"}}
     files: "{{ _common_machine_files | aurora.cluster._files | aurora.cluster.packed }}"
+  no_log: true # a callback may show a task's arguments
