@@ -27,7 +27,7 @@
 
     # Without a rescue, which only the first machine would reach after run_once.
     - name: Ask one machine about all daemons
-      delegate_to: "{{ hostvars | aurora.cluster._asker(groups, ansible_play_hosts) }}"
+      delegate_to: &asker "{{ hostvars | aurora.cluster._asker(groups, ansible_play_hosts) }}"
       run_once: true
       timeout: *limit
       block:
@@ -52,9 +52,7 @@
           delegate_facts: true
           vars:
             _run_answer: "{{ __aurora_cluster_state if __aurora_cluster_state is failed else __aurora_cluster_routes }}"
-            _run_error: >-
-              On {{ hostvars | aurora.cluster._asker(groups, ansible_play_hosts) }}:
-              {{ _run_answer.msg | default('') }} {{ _run_answer.module_stderr | default('') }}
+            _run_asked: *asker
 
 - name: Detect the monitoring machine
   ansible.builtin.import_playbook: monitored.yml

@@ -1,12 +1,14 @@
 ---
-# Follows a task that may have exceeded `_run_timeout`. A task with ignore_errors passes `_run_answer` and `_run_error`.
+# Follows a task that may have exceeded `_run_timeout`. A task with ignore_errors passes its result in `_run_answer`.
 # A rescue includes this file, and does not import it, so that the callback brief still shows the task's own error.
 - name: Handle a task that has failed
   when: _run_answer is not defined or _run_answer is failed
   block:
     - name: Report the error
       ansible.builtin.fail:
-        msg: "{{ _run_error | default('A task has failed, see above.') }}"
+        msg: >-
+          On {{ _run_asked | default(inventory_hostname) }}:
+          {{ _run_answer.msg | default('a task has failed, see above.') }} {{ _run_answer.module_stderr | default('') }}
       when: _run_timeout is not defined or (_run_answer | default(ansible_failed_result)).timedout is not defined
 
     - name: Record that the machine does not answer
