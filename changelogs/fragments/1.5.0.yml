@@ -1,6 +1,7 @@
 ---
 release_summary: |
-  Upgrade the collection, and run ``site``, before you take a machine with cloud-init to Debian 13. ``docs/porting.md`` has the steps from 1.4, and names each restart.
+  Upgrade the collection, and run ``site``, before you take a machine with cloud-init to Debian 13.
+  ``docs/porting.md`` has the steps from 1.4, and names each restart.
 
   Upgrade from 1.4.0, because it has these faults:
 
