@@ -29,9 +29,18 @@ def find_wrong_agent(life: Life) -> str:
     return "" if agents == [life.agent] else f"the agent was {life.agent}, and the master has {agents}"
 
 
+def list_cycles(console: str) -> list[str]:
+    """Return the ordering cycles of the last boot. In a container, systemd's first messages reach only the console."""
+    last_boot = console.rpartition("running in system mode")[2]
+    return [line for line in last_boot.splitlines() if "ordering cycle" in line]
+
+
 def check_boot(life: Life) -> None:
     life.wait_for("systemctl is-system-running | grep -Ex 'running|degraded'", "during the boot")
     life.shell("journalctl --boot >/run/boot.log; ! grep 'ordering cycle' /run/boot.log")
+    console = life.scenario.state / "machines" / MACHINE / "output.log"
+    if cycles := list_cycles(console.read_text(errors="replace")):
+        raise Failed(cycles[0])
     life.shell(f"grep {MACHINE} /etc/hosts")
     # After an upgrade, cloud-init erases the names a second time, and nothing orders that before the operator's unit.
     if life.find_failure("grep -x 'VERSION_CODENAME=trixie' /etc/os-release"):
