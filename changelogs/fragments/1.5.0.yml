@@ -10,6 +10,6 @@ release_summary: |
   - A command that ``status`` printed for one cluster could act on another cluster.
   - After data had moved to another disk, the check of data disks could keep the daemon from starting. It missed an absent disk at ``/var/lib``.
   - A master or an agent listened on a loopback address if the machine's address came late.
-  - At a shutdown, the network could stop before the tasks had ended.
+  - At a shutdown, the network could stop before the tasks had ended. A one-off job that was cut short could count as finished.
   - ``status`` waited for ever if one disk had stalled.
   - An interrupted installation kept Debian's updates from restarting services.

@@ -58,8 +58,10 @@ def shut_down_under_pipelines(life: Life) -> None:
     life.note(f"the reboot took {time.monotonic() - began:.0f} s")
     losses = list_losses(life)
     wait_for_starts(life, SERVICES, 2)
-    # Its state depends on which of the program, the executor and the agent acts on SIGTERM first (docs/operations/README.md).
+    # It is KILLED, and runs again, only if its end has reached the agent in time.
     life.wait_for(f"aurora job status {jobs.PREFIX}once | grep -E 'FAILED|KILLED|FINISHED'", "after the boot")
+    if "FINISHED" in life.shell(f"aurora job status {jobs.PREFIX}once"):
+        losses.append("the one-off job was cut short, and counts as finished")
     life.shell(f"printf '{jobs.PREFIX}%s\\n' {' '.join(SHAPES)} | xargs -n1 -P6 aurora job killall --no-batching")
     if losses:
         raise Failed("; ".join(losses))

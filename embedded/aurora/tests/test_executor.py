@@ -3,6 +3,7 @@
 
 import json
 import os
+import signal
 import subprocess
 import time
 import uuid
@@ -112,6 +113,58 @@ def test_second_task_is_lost_and_the_first_goes_on(agent, execute):
         ("other", "TASK_LOST"),
         ("t", "TASK_FINISHED"),
     ]
+
+
+HALF_DONE = {"name": "dump", "cmdline": "trap 'exit 0' TERM; echo $$ >pid; while :; do sleep 0.05; done"}
+# As on a busy machine, where the task's process acts on its SIGTERM before the executor does.
+SLOW_TO_STOP = SCRIPT.replace(
+    "executor.main()",
+    "import time; stop = executor.Executor.stop\n"
+    "executor.Executor.stop = lambda self: (time.sleep(1), stop(self))\n"
+    "executor.main()",
+)
+
+
+def await_pid(program):
+    file = program.sandbox / "pid"
+    until("it has its handler", lambda: file.exists() and file.read_text())
+    return int(file.read_text())
+
+
+@pytest.mark.parametrize("later", [[], ["publish"]])
+def test_job_that_a_shutdown_cuts_short_has_not_finished(agent, execute, later):
+    steps = [{"name": name, "cmdline": "touch published"} for name in later]
+    task = {"constraints": [{"order": ["dump", *later]}]}
+    program = execute(HALF_DONE, *steps, task=task, script=SLOW_TO_STOP)
+    for pid in (program.pid, await_pid(program)):  # in systemd's order: the executor entered the scope first
+        os.kill(pid, signal.SIGTERM)
+    assert program.wait(50) == 0
+    assert agent.states()[-1] == "TASK_KILLED"
+    assert not (program.sandbox / "published").exists()
+
+
+def test_job_that_tolerates_failures_has_not_finished_at_a_shutdown(agent, execute):
+    process = {**HALF_DONE, "cmdline": HALF_DONE["cmdline"].replace("exit 0", "exit 143")}
+    program = execute(process, task={"max_failures": 0}, script=SLOW_TO_STOP)
+    for pid in (program.pid, await_pid(program)):
+        os.kill(pid, signal.SIGTERM)
+    assert program.wait(50) == 0
+    assert agent.states()[-1] == "TASK_KILLED"
+
+
+def test_process_that_alone_gets_sigterm_may_succeed(agent, execute):
+    program = execute(HALF_DONE)
+    os.kill(await_pid(program), signal.SIGTERM)
+    assert program.wait(50) == 0
+    assert agent.states()[-1] == "TASK_FINISHED"
+
+
+def test_finished_job_stays_finished_at_a_shutdown_during_its_final_process(agent, execute):
+    program = execute(TRUE, {**HALF_DONE, "final": True}, task={"finalization_wait": 40}, script=SLOW_TO_STOP)
+    for pid in (program.pid, await_pid(program)):
+        os.kill(pid, signal.SIGTERM)
+    assert program.wait(30) == 0
+    assert agent.states()[-1] == "TASK_FINISHED"
 
 
 def test_executor_without_a_task_leaves(execute):
