@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import base64
 import json
 import re
 import shutil
@@ -22,6 +23,7 @@ pytestmark = [
     pytest.mark.parametrize("cluster", [LAYOUT], indirect=True, ids=str),
 ]
 REFUSAL = "Nothing has been changed. This controller does not have the secrets that are deployed on one: "
+CREDENTIALS = "/etc/aurora-cluster/credentials.json"
 # The last three remove or replace the secrets, so they do not run here.
 UNCHECKED = {"audit", "backup", "client_settings", "collect", "hosts", "status", "verify"}
 LEFT_OUT = {"backup_schedule", "build", "bundle", "hosts_controller", "packages", "hosts_absent", "rotate", "reset"}
@@ -116,6 +118,36 @@ def test_after_rotate_the_old_secrets_are_refused(deployed):
     again = deployed.play("site", Run())
     assert (again.returncode, re.findall(r"changed=[1-9]", again.stdout)) == (0, []), again.stdout
     check_refusal(deployed.play("devtools", Run(), *use_second_directory(deployed)))
+
+
+@pytest.mark.operation
+def test_rotate_shows_a_callback_no_password(deployed):
+    def read_password():
+        return json.loads(deployed.run_command("two", f"cat {CREDENTIALS}"))["logins"][0][1]
+
+    # Only without skipped hosts does a task's title have the templated arguments.
+    shown = {"ANSIBLE_DISPLAY_ARGS_TO_STDOUT": "true", "ANSIBLE_DISPLAY_SKIPPED_HOSTS": "false"}
+    former = read_password()
+    environment = {**deployed.environment, **shown, "ANSIBLE_STDOUT_CALLBACK": "default"}
+    done = deployed.machines.play(deployed.inventory, "aurora.cluster.rotate", **environment)
+    assert done.returncode == 0, done.stdout[-3000:] + done.stderr
+    packed = re.findall(r"\beyIv[A-Za-z0-9+/]+=*", done.stdout)  # Base64 of JSON that begins with a path
+    assert packed
+    said = done.stdout + "".join(base64.b64decode(text).decode() for text in packed)
+    assert [password for password in (former, read_password()) if password in said] == []
+
+
+@pytest.mark.operation
+def test_rotate_says_why_it_cannot_write_the_credentials(deployed):
+    deployed.run_command("two", f"mount --bind --options ro {CREDENTIALS} {CREDENTIALS}")
+    done = deployed.play("rotate", Run())
+    deployed.run_command("two", f"umount {CREDENTIALS}")
+    assert done.returncode != 0
+    assert f"two: Cannot write {CREDENTIALS}: " in " ".join(done.stdout.split()), done.stdout[-3000:]
+    # The simulated daemons write as root.
+    deployed.run_command("one", "chown -R mesos /var/lib/mesos/master; chown -R aurora /var/lib/aurora/scheduler")
+    again = deployed.play("rotate", Run())
+    assert again.returncode == 0, again.stdout[-3000:]
 
 
 SHOP = {"uid": 2001, "secrets": {"database": "{{ lookup('aurora.cluster.password', 'shop-database') }}"}}
