@@ -162,9 +162,17 @@ def make_disks() -> None:
     (STATE / "data.raw").unlink()
 
 
+def choose_accelerator() -> str:
+    """Some clouds offer /dev/kvm without the processor's support. An ordinary kernel does not boot there."""
+    flags = set(Path("/proc/cpuinfo").read_text().split())
+    if os.access("/dev/kvm", os.W_OK) and flags & {"vmx", "svm"}:
+        return "kvm"
+    return "tcg,thread=multi,tb-size=1024"
+
+
 def power_on(*more: str, data_disk: bool = True) -> None:
     options = [
-        ("-accel", "kvm" if os.access("/dev/kvm", os.W_OK) else "tcg,thread=multi,tb-size=1024"),
+        ("-accel", choose_accelerator()),
         ("-cpu", "qemu64,+ssse3,+sse4.1,+sse4.2,+popcnt"),
         ("-smp", "2"),
         ("-m", "4096"),
