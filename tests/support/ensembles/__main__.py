@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`make long-states`: three members in each order of the inventory, also with expired certificates, many groups of five, and ZooKeeper's with a wrong clock too."""
+"""`make long-states`: three members in each order of the inventory, also with expired certificates, and many groups of five.
+
+ZooKeeper's groups also meet a wrong clock.
+"""
 
 from __future__ import annotations
 

@@ -45,7 +45,7 @@ class Cluster:
     def ask(self, _host, _port, call, arguments):
         self.calls.append((call, arguments))
         if self.error:
-            raise self.error
+            raise self.error  # pylint: disable=raising-bad-type  # tests set an exception
         return {"tasks": self.waiting}
 
     def fetch(self, host, _port, path, _timeout, known):

@@ -30,6 +30,7 @@ def write_rules(addresses):
     return "".join(f"    ip saddr {address} accept\n" for address in addresses)
 
 
+# pylint: disable-next=dangerous-default-value  # the defaults are only read
 def look(wanted, deployed=DEPLOYED, answer=BUSY, managed=("hosts", "firewall"), admins=()):
     """Return hostvars and groups after preflight has seen the master, which was deployed with other machines than are wanted."""
     machine = {}
