@@ -80,6 +80,8 @@ class ActionModule(ComponentAction):
             for warning in list_unshared_settings(role, task_vars):
                 Display().warning(warning)
         component, options = self.build_component(self._task.args, task_vars)
+        if name := options.pop("files_from", None):
+            options["files"] = self._templar.template(task_vars[name])
         if name := options.get("netrc"):
             options["netrc"] = b64encode(self._templar.template(task_vars[name]).encode()).decode()
         if component is None:

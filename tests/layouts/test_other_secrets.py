@@ -143,7 +143,9 @@ def test_rotate_says_why_it_cannot_write_the_credentials(deployed):
     done = deployed.play("rotate", Run())
     deployed.run_command("two", f"umount {CREDENTIALS}")
     assert done.returncode != 0
-    assert f"two: Cannot write {CREDENTIALS}: " in " ".join(done.stdout.split()), done.stdout[-3000:]
+    assert crashes(done.stdout) == []
+    assert re.findall(r"^(\w+) +: ok=.* failed=1", done.stdout, re.MULTILINE) == ["two"], done.stdout[-3000:]
+    assert f"Cannot write {CREDENTIALS}: " in " ".join(done.stdout.split()), done.stdout[-3000:]
     # The simulated daemons write as root.
     deployed.run_command("one", "chown -R mesos /var/lib/mesos/master; chown -R aurora /var/lib/aurora/scheduler")
     again = deployed.play("rotate", Run())

@@ -138,7 +138,7 @@ def bypasses_ownership(task: dict) -> bool:
     if task.get("check_mode") is True:
         return False
     if module == "component_files":
-        writes = "{} |" not in options.get("files", "{} |") or "unwanted" in options
+        writes = "{} |" not in options.get("files", "{} |") or "unwanted" in options or "files_from" in options
         return writes and not options.keys() & {"role", "claim"}
     if module == "deb_packages":
         return False
