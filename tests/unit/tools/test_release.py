@@ -54,7 +54,7 @@ def test_one_command_makes_version_changelog_and_archive(clone):
     assert done.returncode == 0, done.stderr
     assert "site - does something new." in (clone / "CHANGELOG.rst").read_text().partition("v77.1.0")[2]
     assert git(clone, "log", "-1", "--format=%s") == "Release 77.1.0"
-    assert "Passed on this product: long-ha, " in git(clone, "log", "-1", "--format=%b")
+    assert "Passed on this product: life-0-debian13, long-ha, " in git(clone, "log", "-1", "--format=%b")
     assert f"digest is {read_digest(clone)}." in done.stdout
     assert "\nversion: 77.1.0\n" in (clone / "galaxy.yml").read_text()
     assert git(clone, "status", "--porcelain") == ""
