@@ -92,7 +92,7 @@ def test_a_dead_machine_gives_way_to_one_of_another_name(before):
     provision(*REPLACED)
     refused = CLUSTER.play("playbooks/resize.yml", *REPLACED)
     assert (refused.status != 0, refused.changes) == (True, {}), refused.said
-    assert "resize_gone" in refused.words
+    assert "resize_gone" in refused.words, refused.said
     # Mesos reaches no ZooKeeper while its settings hold a name that nobody knows.
     CLUSTER.cut(
         "Write the configuration and systemd units for the Mesos master",
