@@ -56,8 +56,10 @@ def start(zk, zookeeper, open_path):
             return list_members()
 
     def run(route=(), bind=HOST, limits=(), auth="", name="web", others=(), notice=0, **more):
-        server.bind((bind, 0))
-        port = server.getsockname()[1]
+        with socket.socket() as probe:  # a stop also waits for connections that have this port on another address
+            probe.bind(("", 0))
+            port = probe.getsockname()[1]
+        server.bind((bind, port))
         routes = {f"www-data/prod/{name}": {"shop.test": {"port": "", "protocol": "http", **dict(route)}}}
         routes[f"www-data/prod/{name}"].update(others)
         routes = {"jobs": routes, "ready_timeout": 600, "finish_timeout": 600, **dict(limits)}
