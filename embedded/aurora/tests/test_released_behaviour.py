@@ -2,6 +2,7 @@
 """A job that succeeded under the executor of any release does the same today, or the porting page has its remedy."""
 
 import pytest
+import released_tasks
 import yaml
 from conftest import REPO, SOURCE
 from released_tasks import CASES, JOBS, PLACE, list_jobs, read_job, run_job
@@ -14,6 +15,13 @@ SUCCESSES = {
     for name, outcome in record.items()
     if outcome["done"] and outcome["state"] in ("TASK_FINISHED", "TASK_KILLED")
 }
+# A busy machine can stop the executor between two looks at the processes.
+STALL = """
+import time
+from aurora.executor import executor, pipes
+find_pipes = pipes.find_pipes
+pipes.find_pipes = lambda pids: (find_pipes(pids), time.sleep(1.5))[0]
+"""
 
 
 def list_runs():
@@ -44,3 +52,15 @@ def test_porting_page_lists_each_exception():
     for case in CASES.values():
         if "remedy" in case or "exception" in case:
             assert case["exception"] in page
+
+
+@pytest.mark.parametrize("tunnel", ["touch open", "trap exit TERM; sleep 60 & touch open"])
+def test_filter_keeps_its_output_if_a_writer_ends_while_the_executor_looks(
+    config, zookeeper, tunnel, tmp_path, monkeypatch
+):
+    monkeypatch.setattr(released_tasks, "START", STALL + released_tasks.START)
+    name, file = "filter_and_tunnel", tmp_path / JOBS.name
+    edited = JOBS.read_text().replace("touch open; while sleep 0.1", f"{tunnel}; while sleep 1")
+    assert tunnel in edited
+    file.write_text(edited)
+    assert run_job(read_job(config, name, file), SOURCE, zookeeper.zk, {}) == SUCCESSES[name]
