@@ -54,6 +54,7 @@ def test_porting_page_lists_each_exception():
             assert case["exception"] in page
 
 
+@pytest.mark.beyond_core
 @pytest.mark.parametrize("tunnel", ["touch open", "trap exit TERM; sleep 60 & touch open"])
 def test_filter_keeps_its_output_if_a_writer_ends_while_the_executor_looks(
     config, zookeeper, tunnel, tmp_path, monkeypatch
