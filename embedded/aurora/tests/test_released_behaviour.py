@@ -65,3 +65,14 @@ def test_filter_keeps_its_output_if_a_writer_ends_while_the_executor_looks(
     assert tunnel in edited
     file.write_text(edited)
     assert run_job(read_job(config, name, file), SOURCE, zookeeper.zk, {}) == SUCCESSES[name]
+
+
+@pytest.mark.beyond_core
+def test_chain_keeps_its_output_if_a_child_ends_while_the_executor_looks(config, zookeeper, monkeypatch):
+    monkeypatch.setattr(released_tasks, "START", STALL + released_tasks.START)
+    job = read_job(config, "filter_of_a_failure")
+    script, verify = job["task"]["processes"]
+    loop = "while read line; do echo $line; sleep 1; done"
+    script["cmdline"] = f"exec > >(sort >stored); exec > >({loop}); seq 6; exit 1"
+    verify["cmdline"] = "grep -q 6 stored && echo done"
+    assert run_job(job, SOURCE, zookeeper.zk, {}) == SUCCESSES["filter_of_a_failure"]
