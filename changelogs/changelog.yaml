@@ -1210,3 +1210,121 @@ releases:
       - team-passwords.yml
       - test-tiers.yml
     release_date: '2027-01-03'
+  1.5.0:
+    changes:
+      bugfixes:
+        - A printed command repeats ``ANSIBLE_CONFIG``, ``ANSIBLE_INVENTORY``, ``CLUSTER``
+          and ``--become-method``. It could act on another cluster. A line above the
+          command names the options that can hold a password, and that you must add
+          again.
+        - A run that only issues certificates of machines no longer warns that it
+          creates secrets. It says that it adds certificates.
+        - With a callback other than ``aurora.cluster.brief`` and ``default``, progress
+          lines go to standard error. They broke the output of ``ansible.posix.json``.
+        - backup, client_settings, build - they work again on a controller with BusyBox.
+        - data disks - after data had moved behind a link or to a deeper mount, the
+          check kept the daemon from starting without the old disk.
+        - data disks - the check missed an absent disk at ``/var`` or ``/var/lib``.
+          Its record is now in ``/etc/aurora-cluster-mounts`` too.
+        - docs - the remedy for ``exec > >(upload); dump & exit 0`` is ``wait $!``.
+          The manual recommended a plain ``wait``, which waits for the filter too,
+          and so never ends.
+        - executor - a filter, as in ``exec > >(sed ...)``, no longer loses its last
+          output if a background program ends at the same moment as the task. On a
+          busy agent, the executor could stop such a filter before the end of its
+          input.
+        - executor - after a script has failed, the second filter of a chain keeps
+          its output if the first filter starts short programs.
+        - executor - at a shutdown, a one-off job that exited with 0 after SIGTERM
+          could count as FINISHED, or begin its next process.
+        - executor - at a shutdown, the network could stop before a task had ended.
+          With cgroup version 2, it now stays. A pipeline still needs a drain.
+        - executor - with cgroup version 1, a small task that exceeds its ``ram``
+          no longer fails with only ``Executor terminated``. The processes of tasks
+          have the highest ``oom_score_adj`` there, so they also die first if the
+          whole agent runs out of memory.
+        - hosts - after an upgrade to Debian 13, the unit for the names closed an
+          ordering cycle on machines with cloud-init, and a boot could leave the daemons
+          without the names. ``site`` renews the unit, and so does ``update_machines``
+          before a release upgrade.
+        - mesos_master, mesos_slave - if the machine's address came after the daemons,
+          they settled on ``127.0.1.1``. They now wait for the address. Both restart
+          once for this change.
+        - site - an interrupted installation left a ``policy-rc.d`` that kept Debian's
+          updates from restarting services. The next run now removes it, and puts
+          yours back.
+        - site - if the inventory lacks an agent that runs tasks, the run refuses
+          to take that agent out of the firewalls and hosts files. One unreadable
+          inventory source shut its agents out, and the run reported a healthy cluster.
+          ``rotate`` and ``secure`` refuse too. See ``docs/operations/agents.md``.
+        - status and collect playbooks - each task on a machine has the time limit
+          ``status_timeout``, 300 s by default. A machine that exceeds it is named,
+          and is asked nothing more. Before, one stalled disk made these playbooks
+          wait for ever.
+        - status playbook - says that a machine is ``cut off from`` its peers. ``cannot
+          reach`` named the wrong direction if only incoming connections failed.
+        - status, verify and site playbooks - the new symptom ``awaited_agent`` shows
+          that the master awaits an agent whose tasks the scheduler still calls running.
+          Before, such a cluster was "healthy" for ten minutes without a task, for
+          example after a boot with less memory.
+      minor_changes:
+        - The first deployment of six machines with ``tls`` makes 77 module calls
+          instead of 84.
+        - The sample inventories for CloudStack and Exoscale name Debian 13. Existing
+          machines stay as they are. clusterd still needs Debian 12.
+        - The sample inventories of local machines turn off ssh's compression. Other
+          inventories keep it.
+        - cluster_monitoring role - the new alert ``RouteFailsRequests`` fires when
+          most responses of a route have had status 500 or above for some minutes.
+        - devtools - ``--check`` now reports the links of a former archive that a
+          run would remove.
+        - docs - ``docs/pipelines.md`` shows how to write a pipeline, and how a reader
+          drops a line that a stop has cut. The manual now explains ``UpdateConfig``,
+          a job's environment variables, and the limit of open files for tasks.
+      release_summary: 'Upgrade the collection, and run ``site``, before you take
+        a machine with cloud-init to Debian 13.
+
+        ``docs/porting.md`` has the steps from 1.4, and names each restart.
+
+
+        Upgrade from 1.4.0, because it has these faults:
+
+
+        - After an upgrade to Debian 13, a boot of a machine with cloud-init could
+        leave the daemons without the cluster''s names.
+
+        - If one inventory source could not be read, ``site`` shut its running agents
+        out, and reported a healthy cluster.
+
+        - A command that ``status`` printed for one cluster could act on another cluster.
+
+        - After data had moved to another disk, the check of data disks could keep
+        the daemon from starting. It missed an absent disk at ``/var/lib``.
+
+        - A master or an agent listened on a loopback address if the machine''s address
+        came late.
+
+        - At a shutdown, the network could stop before the tasks had ended. A one-off
+        job that was cut short could count as finished.
+
+        - ``status`` waited for ever if one disk had stalled.
+
+        - An interrupted installation kept Debian''s updates from restarting services.
+
+        '
+      security_fixes:
+        - rotate, secure - with ``display_args_to_stdout``, or a callback that stores
+          the arguments of tasks, one task showed the cluster's passwords in Base64.
+          If others can read such a log, run ``rotate``.
+    fragments:
+      - 1.5.0.yml
+      - controller.yml
+      - fewer-calls.yml
+      - filter-output.yml
+      - machines-with-a-past.yml
+      - manual.yml
+      - missing-agent.yml
+      - oom-helper.yml
+      - passwords-in-arguments.yml
+      - status-ends.yml
+    release_date: '2027-01-04'
