@@ -1,8 +1,0 @@
----
-- name: Report that the playbook is internal
-  ansible.builtin.import_playbook: _parts/former.yml
-  vars:
-    _run_former: clients
-
-- name: Import the playbook
-  ansible.builtin.import_playbook: _parts/clients.yml
