@@ -1,1 +1,0 @@
-../../../../plugins/module_utils/_text_file.py
