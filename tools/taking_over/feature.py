@@ -8,7 +8,7 @@ from typing import Any, ClassVar
 from taking_over.commands import Operator
 from taking_over.load import Page
 
-SINCE_1_0 = "tests/released/1.0.0.json"
+SINCE_1_0 = "roles/cluster_balancer"  # 1.0.0 is the first release with this role
 
 
 class Feature:

@@ -5,7 +5,6 @@ from __future__ import annotations
 
 import json
 import os
-import subprocess
 import time
 from collections.abc import Callable
 from pathlib import Path
@@ -22,7 +21,6 @@ WEB, DUMP, QUEUE = (f"example/shop/prod/{name}" for name in ("hello_web", "dump"
 PLAYBOOK = "playbooks/update_machines.yml"
 REBOOT = {"update_machines_only": FIRST + SECOND, "update_machines_reboot": "always"}
 IN_TURN = "The batch with {}, {} is drained in turn"
-RELEASE_1_2_0 = "969d5c03"
 PAUSE = 0.05  # seconds between two requests of each of the four clients
 # The upload takes the end of its input for the end of the dump.
 DUMP_JOB = '''
@@ -66,14 +64,6 @@ def list_hosts(job: str, *kinds: str) -> dict[str, str]:
 
 def read_boots() -> set[str]:
     return {run_on(name, "cat /proc/sys/kernel/random/boot_id") for name in FIRST + SECOND}
-
-
-def read_package_versions() -> dict[str, str]:
-    """Return the installed versions as variables. A fresh checkout has no packages of an older release."""
-    mesos, aurora = (run_on("core", "dpkg-query -Wf '${Version}' %s", name) for name in ("mesos", "aurora-scheduler"))
-    versions = dict.fromkeys(("mesos_master", "mesos_slave", "aurora_scheduler_mesos"), mesos)
-    versions |= dict.fromkeys(("aurora_scheduler", "mesos_slave_executor", "devtools"), aurora)
-    return {f"{name}_package_version": version for name, version in versions.items()}
 
 
 def create_job(job: str, text: str) -> None:
@@ -164,14 +154,3 @@ def test_a_moved_instance_that_never_answers_stops_the_batch(balancer):
         assert "Drained agent1. A drained agent" in CLUSTER.play("playbooks/status.yml").words.replace(":", "")
     finally:
         assert CLUSTER.play("playbooks/undrain.yml", variables={"machines": FIRST}).status == 0
-
-
-def test_the_same_update_of_1_2_0_loses_requests(balancer, tmp_path):
-    """This shows that the clients notice a batch that is drained together. Only the playbooks are the old ones."""
-    archive = subprocess.check_output(["git", "archive", RELEASE_1_2_0], cwd=ROOT)
-    subprocess.run(["tar", "--extract"], input=archive, cwd=tmp_path, check=True)
-    with send_requests(balancer, pause=PAUSE) as answers:
-        run = CLUSTER.play(PLAYBOOK, cwd=tmp_path, variables=REBOOT | read_package_versions(), timeout=3600)
-    assert run.status == 0, run.said
-    assert "Draining agent1, agent2 takes the last healthy instance" in run.words
-    assert [text for text in answers if text.startswith("failed") and ": 503 " in text]

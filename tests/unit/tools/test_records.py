@@ -20,8 +20,6 @@ FILES = {
     "embedded/aurora/README.md": "",
     "embedded/aurora/tests/test_it.py": "",
     "tests/records.txt": "",
-    "tests/released/1.9.0.json": "",
-    "tests/released/1.10.0.json": "",
     "tools/molecule.sh": '#!/bin/sh\neval "$SCENARIO"\n',
 }
 ROUNDS = [f"outages-{seed}" for seed in (0, 1, 2, 3, 5)]
@@ -62,6 +60,8 @@ def checkout(tmp_path, monkeypatch):
         Path(name).write_text(text, encoding="utf-8")
     Path("embedded/aurora/shared.py").symlink_to("../../plugins/shared.py")
     commit("git init --initial-branch main; git config user.name Ann; git config user.email ann@example.org")
+    for subject in ("Release 1.9.0", "Release 1.10.0", "Release 1.11.0 soon"):
+        run(f"git commit --quiet --allow-empty --message '{subject}' --message 'Release 1.12.0'").check_returncode()
 
 
 def test_only_a_changed_product_voids_the_records():

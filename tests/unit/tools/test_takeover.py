@@ -12,6 +12,7 @@ from pathlib import Path
 from unittest import mock
 
 import pytest
+import yaml
 
 TOOLS = Path(__file__).parents[3] / "tools"
 
@@ -43,14 +44,17 @@ def test_a_task_that_was_started_anew_has_another_process(load, tmp_path, monkey
 
 def test_each_release_is_a_commit_of_this_history(load):
     releases = load("taking_over.releases").find_releases()
-    assert (releases["0.4.0"], releases["1.0.0"]) == ("6f65dec2", "6e93c4a1")
+    assert (releases["0.4.0"], releases["1.0.0"], releases["1.5.0"]) == ("6f65dec2", "6e93c4a1", "1e4f2708")
+    changelog = yaml.safe_load((TOOLS.parent / "changelogs/changelog.yaml").read_text(encoding="utf-8"))
+    assert releases.keys() == changelog["releases"].keys(), "a release's commit needs the subject `Release VERSION`"
     for commit in releases.values():
         subprocess.run(["git", "merge-base", "--is-ancestor", commit, "HEAD"], cwd=TOOLS, check=True)
 
 
 def test_the_latest_release_offered_each_feature(load):
-    releases = load("taking_over.releases")
-    assert all(releases.has_file("6e93c4a1", feature.since) for feature in load("taking_over.features").FEATURES)
+    releases, features = load("taking_over.releases"), load("taking_over.features").FEATURES
+    for commit in ("6e93c4a1", [*releases.find_releases().values()][-1]):
+        assert [feature.title for feature in features if not releases.has_file(commit, feature.since)] == []
     assert not releases.has_file("6f65dec2", "roles/cluster_balancer")
 
 
