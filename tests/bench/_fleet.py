@@ -22,6 +22,7 @@ from layouts.full_cluster import MORE_ROUTES, FullCluster
 
 MODEL = "model-agent"
 COPIES = ipaddress.ip_network("198.18.0.0/16")  # only the simulated network has a route to it
+ROUTES_FILE = "/etc/aurora-cluster/aurora-executor-routes.json"
 PING: dict[str, object] = {"tasks": [{"ansible.builtin.ping": {}}]}
 # Makes the certificates of the copies, as their first deployment would.
 CERTIFY: dict[str, object] = {
@@ -128,6 +129,9 @@ class Fleet:
     def add_route(self) -> Cost:
         """Measure a new route, and remove it again."""
         cost = self.measure("aurora.cluster.site", "-e", json.dumps({"cluster_balancer_routes": MORE_ROUTES}))
+        # A run that skips the work would look fast.
+        if "shop/prod/web" not in self.cluster.run_command(MODEL, f"cat {ROUTES_FILE}"):
+            sys.exit("The new route has not reached the agents")
         self._prepare("aurora.cluster.site", "--limit", f"core,{MODEL}")
         return cost
 

@@ -4,6 +4,7 @@
     python tests/bench/scale.py [--agents 100 1000]
 
 It needs root, and no machines. With other numbers of agents, it writes no page.
+To compare with an earlier release, copy tests/bench over a checkout of that release, and run the same command there.
 """
 
 from __future__ import annotations
@@ -21,6 +22,7 @@ from _page import format_table, write_section
 
 AGENTS = [100, 1000]
 EMPTY, SITE, ADDED = "An empty task, `ping`", "`site` without changes", "`site --limit` for one new agent"
+ROUTE = "`site` for a change of only the routes"
 UNCHANGING = {
     EMPTY: "ping.yml",
     SITE: "aurora.cluster.site",
@@ -52,9 +54,9 @@ class Figure(NamedTuple):
         return self.title, f"{self.value:.2f}", f"≤ {self.goal:g}", "met" if self.value <= self.goal else "**missed**"
 
 
-def count_calls(fleet: Fleet, unchanged: Cost) -> list[Figure]:
+def count_calls(fleet: Fleet, unchanged: Cost, route: Cost) -> list[Figure]:
     without = fleet.measure_unchanged("aurora.cluster.site", "-e", NO_FIREWALL)
-    more = fleet.add_route().calls - unchanged.calls
+    more = route.calls - unchanged.calls
     checks = more.pop(FINAL_CHECK, 0)
     besides = f"besides {unchanged.calls.total()} for the plan and {checks} for the final check"
     return [
@@ -69,7 +71,8 @@ def measure_fleet(fleet: Fleet, agents: int, with_calls: bool) -> tuple[Costs, l
     if agents > 1:
         fleet.grow(agents)
     costs = {title: fleet.measure_unchanged(playbook) for title, playbook in UNCHANGING.items()}
-    figures = count_calls(fleet, costs[SITE]) if with_calls else []
+    costs[ROUTE] = fleet.add_route()
+    figures = count_calls(fleet, costs[SITE], costs[ROUTE]) if with_calls else []
     costs[ADDED] = fleet.add_agent()
     for title, cost in costs.items():
         print(f"{agents} agents, {title}: {cost.seconds:.1f} s, {cost.memory:.0f} MB, {dict(cost.calls)}", flush=True)
