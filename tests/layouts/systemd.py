@@ -45,6 +45,12 @@ def state(unit: str) -> dict[str, str]:
     }
 
 
+def record(verb: str, unit: str) -> None:
+    """Add to the journal that all machines share, so that a test sees the sequence."""
+    with open(daemons.CLUSTER / "journal", "a", encoding="utf-8") as journal:
+        journal.write(f"{verb} {unit.removesuffix('.service')} {os.uname().nodename}\n")
+
+
 def run_commands(unit: str, setting: str) -> int:
     """Run the commands of a setting, except those of the balancer's watcher, which need a real HAProxy."""
     text = "".join(file.read_text() for file in (UNITS / unit, *sorted(UNITS.glob(f"{unit}.d/*.conf"))))
@@ -70,6 +76,7 @@ def start(unit: str) -> int:
     if run_commands(unit, "ExecStartPre"):
         return 1
     pid = daemons.start(unit, text)
+    record("start", unit)
     (RUNNING / unit).write_text(json.dumps({"pid": pid, "since": int(time.monotonic() * 1e6)}))
     return 0
 
@@ -82,6 +89,8 @@ def stop(unit: str) -> int:
     if pid and state(unit)["ActiveState"] == "active":
         os.kill(pid, signal.SIGTERM)
         wait_for_exit(pid)
+    if (RUNNING / unit).exists():
+        record("stop", unit)
     (RUNNING / unit).unlink(missing_ok=True)
     return 0
 
@@ -138,6 +147,7 @@ def reload(unit: str) -> int:
     if unit == "cluster-balancer.service" and " disabled\n" in Path("/etc/cluster-balancer/haproxy.cfg").read_text():
         sys.stderr.write(f"Job for {unit} failed.\n")
         return 1
+    record("reload", unit)
     return run_commands(unit, "ExecReload")
 
 
