@@ -22,6 +22,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.security
 FROM_INVENTORY = {*READ_BY_OTHERS, "cluster_balancer_routes", "cluster_balancer_certificates"} - {"mesos_slave_serial"}
 SECURITY = [f"aurora_cluster_{name}" for name in ("security", "secrets", "secrets_encrypted")]
 PLACES = ["aurora_cluster_secrets_directory", "inventory_dir", "cluster_address", "ansible_host"]
+REMOVED = ("common_download_directory", "common_package_directory")  # preflight refuses them as misspelt
 
 
 def _find_decimal_modes(name: str, files: Mapping[str, Any]) -> Iterator[str]:
@@ -66,6 +67,7 @@ def list_bad_values(role: str, task_vars: Mapping[str, Any], variables: Mapping[
     """Return what preflight would say of the values that the user gives a role. `variables` evaluates them."""
     known, given = load_roles(), list_given_names(role, task_vars)
     errors = [*find_shared_ids(task_vars["hostvars"], task_vars["groups"])] if role == "zookeeper" else []
+    errors += [f"{name} has been removed: rename it to _{name}" for name in REMOVED if name in task_vars]
     values = plain_variables(variables, [*given, *SECURITY, "aurora_cluster_proxy"])
     for name, value in values.items():
         if not isinstance(value, Unresolved):

@@ -1,4 +1,11 @@
 ---
+- name: Refuse a removed variable
+  ansible.builtin.fail:
+    msg: "{{ inventory_hostname }}: {{ __removed }} has been removed: rename it to _{{ __removed }}"
+  vars:
+    __removed: common_{{ 'download' if common_download_directory is defined else 'package' }}_directory
+  when: common_download_directory is defined or common_package_directory is defined
+
 - name: Check the controller's secrets
   ansible.builtin.include_tasks: "{{ role_path }}/tasks/check_secrets.yml"
   when: _common_witnesses is undefined

@@ -77,6 +77,18 @@ def test_a_data_directory_in_the_options_is_refused(wrap, entry_point):
 
 @pytest.mark.ansible
 @pytest.mark.system
+@pytest.mark.parametrize("entry_point", ["main", "install", "configure"])
+@pytest.mark.parametrize("name", ["common_download_directory", "common_package_directory"])
+def test_a_removed_variable_is_refused(wrap, entry_point, name):
+    status, said = wrap(
+        {"ansible.builtin.include_role": {**CONFIGURE, "tasks_from": entry_point}, "vars": {name: "/srv"}}
+    )
+    assert (status, "changed=0" in said) == (2, True), said
+    assert f"localhost: {name} has been removed: rename it to _{name}" in said
+
+
+@pytest.mark.ansible
+@pytest.mark.system
 @pytest.mark.parametrize("name", ["data", "other"])
 def test_a_server_keeps_its_data_directory(wrap, tmp_path, name):
     (tmp_path / "data/version-2").mkdir(parents=True)
