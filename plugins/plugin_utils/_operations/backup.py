@@ -250,7 +250,7 @@ def restored(
 ) -> str:
     """Return a summary of what the restored cluster contains.
 
-    members: as cluster_state returns them. summary: Aurora's reply to getJobs or getRoleSummary, if there is one.
+    members: as cluster_state returns them. summary: Aurora's reply to getJobs, if there is one.
     reconciled: the result of aurora_reconciliation, if there is one. running: the names of the tasks before the restore.
     After a restore from survivors, the manifest has only their names, as `sources`.
     """
@@ -262,9 +262,6 @@ def restored(
     jobs = (reconciled or {}).get("jobs")
     if jobs is None and "getJobsResult" in result:
         jobs = job_counts(result["getJobsResult"].get("configs", []))
-    elif jobs is None and "roleSummaryResult" in result:
-        rows = result["roleSummaryResult"].get("summaries", [])
-        jobs = {row["role"]: row.get("jobCount", 0) + row.get("cronJobCount", 0) for row in rows}
     if jobs is not None:
         of_whom = ", ".join(f"{role}: {count}" for role, count in sorted(jobs.items()))
         there.append(f"{sum(jobs.values())} job{'s'[: sum(jobs.values()) != 1]}{of_whom and f' ({of_whom})'}")

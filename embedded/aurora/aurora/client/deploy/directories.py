@@ -21,8 +21,6 @@ class Directories:
         answer = self.answers.get(request.removeprefix(self.root))
         if answer is None:  # the controller sends it, and has all files read again
             return Packed("", [])
-        if hidden and repr(request.removeprefix(self.root)) in answer.get("error", ""):  # it was taken for a path
-            raise PackingError("hidden needs aurora.cluster 1.3 or later on the controller")
         if "error" in answer:
             raise PackingError(answer["error"])
         return Packed(**answer)
