@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The scheduler's HTTP: health, metrics, Aurora's calls, those of older clients, and the pages a person reads."""
+"""The scheduler's HTTP: health, metrics, Aurora's calls, their JSON dialect, and the pages a person reads."""
 
 import collections
 import contextlib
@@ -141,7 +141,7 @@ class Api(web.Handler):
             return calls.response("ERROR_TRANSIENT", "Storage is not READY: this scheduler is not the leader")
         return calls.answer(self.program.scheduler, call.name, call.values, user)
 
-    # --- the calls of older clients ----------------------------------------------------------------------------------
+    # --- the calls of /apibeta ---------------------------------------------------------------------------------------
 
     def authorize(self, call, arguments):
         """Everybody may ask; who wants a change needs the permission to make it in all jobs or this job. Returns the login."""
