@@ -153,7 +153,9 @@ class Exoscale(Client):
         if operation != "list-zones":
             return getattr(self._library(zone), operation.replace("-", "_"))(**params)
         # Unsigned, because a role may forbid a key to list zones. The library has no time limit here.
-        self._response = requests.get(f"{self.settings.endpoint}/zone", timeout=self.settings.timeout)
+        # Without `auth`, requests would read ~/.netrc, and fail at a comment in Latin-1.
+        url = f"{self.settings.endpoint}/zone"
+        self._response = requests.get(url, timeout=self.settings.timeout, auth=lambda request: request)
         if self._response.status_code != 200:
             raise ExoscaleAPIException("", self._response)
         return self._response.json()

@@ -13,6 +13,7 @@ import re
 import sys
 import tarfile
 import urllib.parse
+from pathlib import Path
 from typing import Any
 
 from ...common.states import KEY
@@ -188,7 +189,7 @@ def find_json_jobs(path: str, cluster: str) -> list[str]:
         return []
     try:
         config.check_size(path)
-        found = json.loads(read_text(path))
+        found = json.loads(Path(path).read_bytes())
     except (config.UnreadableError, ValueError, RecursionError):
         return ["*"]
     found = found.get("jobs", [found]) if isinstance(found, dict) else found

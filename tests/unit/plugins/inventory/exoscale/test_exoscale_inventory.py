@@ -210,3 +210,10 @@ def test_an_unknown_option_gets_a_warning(read, double):
         "`filter_by_project` is not an option, and has no effect.",
         "`zone` is not an option, and has no effect: did you mean zones?",
     ]
+
+
+def test_a_latin_1_comment_in_netrc_does_not_matter(read, double, tmp_path, monkeypatch):
+    (tmp_path / "netrc").write_bytes(b"# B\xfcro\n")
+    monkeypatch.setenv("NETRC", str(tmp_path / "netrc"))
+    double.add_instance("master", labels=LABELS)
+    assert read().names == ["master"]

@@ -50,6 +50,12 @@ def test_a_listing_is_signed_posted_and_complete(connect, server):
     assert params["listall"] == "true"
 
 
+def test_a_latin_1_comment_in_netrc_does_not_matter(connect, tmp_path, monkeypatch):
+    (tmp_path / "netrc").write_bytes(b"# B\xfcro\n")
+    monkeypatch.setenv("NETRC", str(tmp_path / "netrc"))
+    assert connect(pages).list("listVirtualMachines") == MACHINES
+
+
 def test_get_is_there_for_those_who_want_it(connect, server):
     connect(pages, method="get").list("listVirtualMachines")
     assert server.requests[0][0] == "GET"
