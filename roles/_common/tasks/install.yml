@@ -1,9 +1,9 @@
 ---
 - name: Refuse a removed variable
   ansible.builtin.fail:
-    msg: "{{ inventory_hostname }}: {{ __removed }} has been removed: rename it to _{{ __removed }}"
+    msg: "{{ inventory_hostname }}: {{ __removed_name }} has been removed: rename it to _{{ __removed_name }}"
   vars:
-    __removed: common_{{ 'download' if common_download_directory is defined else 'package' }}_directory
+    __removed_name: common_{{ 'download' if common_download_directory is defined else 'package' }}_directory
   when: common_download_directory is defined or common_package_directory is defined
 
 - name: Check the controller's secrets

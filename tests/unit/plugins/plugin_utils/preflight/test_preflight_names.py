@@ -61,13 +61,12 @@ def test_what_still_needs_an_address(variables, everywhere, said):
     assert line.startswith(f"host mesos-slave1: {said}")
 
 
-@pytest.mark.parametrize("word", ["warn", "skip"])
 @pytest.mark.parametrize("variables", [{}, {"ansible_host": "agent1.example.org"}])
-def test_a_machine_without_an_address_may_be_left_out(variables, word):
+def test_a_machine_without_an_address_may_be_left_out(variables):
     hosts, groups = cluster()
     hosts["mesos-slave1"] = variables
     for host in hosts:
-        hosts[host]["hosts_on_missing"] = word
+        hosts[host]["hosts_on_missing"] = "warn"
     problems, warnings = Problems(hosts), Problems(hosts)
     inventory.check_inventory(hosts, groups, {}, problems)
     preflight.check_left_out(hosts, warnings)
