@@ -1,0 +1,34 @@
+# From inventory/exoscale/group_vars/all/cloud.yml
+---
+aurora_cluster_provider: exoscale
+
+# Fill in these three. The first two can stay empty where EXOSCALE_API_KEY and EXOSCALE_API_SECRET have them; to keep them here,
+# encrypt them: ansible-vault encrypt_string --stdin-name instances_exoscale_secret
+instances_exoscale_key: ""
+instances_exoscale_secret: ""
+instances_exoscale_public_key_file: ~/.ssh/id_ed25519.pub
+
+# What the machines are, and where you come from: the networks that may reach ssh and the web interfaces. Nobody else may.
+instances_exoscale_zone: ch-gva-2
+instances_exoscale_offering: standard.medium
+instances_exoscale_template: Linux Debian 13 (Trixie) 64-bit
+instances_exoscale_admin_cidrs: []
+
+# Without this, cloud-init may rewrite /etc/hosts at each boot, and a unit has to restore the names. It applies only to new machines.
+instances_exoscale_user_data: |
+  #cloud-config
+  manage_etc_hosts: false
+
+# CLUSTER=name in the environment names another cluster beside the usual one. Its machines are called zookeeper1-name and so on.
+instances_exoscale_cluster: "{{ lookup('ansible.builtin.env', 'CLUSTER') | default('aurora', true) }}"
+instances_exoscale_known_hosts: ~/.ssh/aurora-cluster-{{ instances_exoscale_cluster }}.known_hosts
+machine_suffix: "{{ '' if instances_exoscale_cluster == 'aurora' else '-' ~ instances_exoscale_cluster }}"
+
+# The same six as on a computer of your own. A machine may have its own offering, zone, root_disk and so on.
+instances_exoscale_machines:
+  - {name: "zookeeper1{{ machine_suffix }}", groups: [zookeeper]}
+  - {name: "mesos-master{{ machine_suffix }}", groups: [mesos_master]}
+  - {name: "mesos-slave1{{ machine_suffix }}", groups: [mesos_slave]}
+  - {name: "mesos-slave2{{ machine_suffix }}", groups: [mesos_slave]}
+  - {name: "aurora-scheduler{{ machine_suffix }}", groups: [aurora_scheduler]}
+  - {name: "devtools1{{ machine_suffix }}", groups: [devtools]}

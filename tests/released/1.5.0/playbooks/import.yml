@@ -1,0 +1,4 @@
+# From docs/own-playbooks.md
+---
+- name: Deploy the cluster
+  import_playbook: aurora.cluster.site

@@ -1,0 +1,3 @@
+# From plugins/filter/builds.yml
+---
+kept: "{{ aurora_cluster_builds | aurora.cluster.builds }}"
