@@ -1,7 +1,7 @@
 ---
 # Changes nothing. Ends with an error if something of the cluster is open to everybody.
 - name: Check that the inventory has machines
-  ansible.builtin.import_playbook: _parts/inventory.yml
+  ansible.builtin.import_playbook: plays/require_hosts.yml
 
 - name: Check for security issues
   hosts: aurora_cluster

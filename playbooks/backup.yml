@@ -1,12 +1,12 @@
 ---
 # Writes a backup of what ZooKeeper, the Mesos masters and the Aurora schedulers hold into a directory on the controller.
 - name: Check that --limit is not used
-  ansible.builtin.import_playbook: _parts/whole.yml
+  ansible.builtin.import_playbook: plays/require_all_hosts.yml
   vars:
     _run_why: Backups are taken from the leaders, and any machine may be a leader.
 
 - name: Query every machine
-  ansible.builtin.import_playbook: _parts/state.yml
+  ansible.builtin.import_playbook: plays/gather_status.yml
 
 - name: Check that at least one machine is reachable
   hosts: localhost,all
@@ -29,20 +29,20 @@
   become: true
   tasks:
     - name: Acquire the lock
-      ansible.builtin.import_tasks: _parts/tasks/lock.yml
+      ansible.builtin.import_tasks: plays/tasks/lock.yml
       vars:
         __needs_secrets: false # it changes nothing in the cluster
       when: not ansible_check_mode
 
     # Such backups would push the good ones out of backup_keep.
     - name: Check that the leaders' files are not damaged
-      ansible.builtin.include_tasks: _parts/tasks/refuse.yml
+      ansible.builtin.include_tasks: plays/tasks/refuse.yml
       vars:
         _run_refusals: "{{ groups | aurora.cluster.backup_sources(hostvars) | aurora.cluster._damaged_sources(hostvars) }}"
       when: _run_refusals | length > 0
 
 - name: Back up the cluster
-  ansible.builtin.import_playbook: _parts/save.yml
+  ansible.builtin.import_playbook: plays/take_backup.yml
   vars:
     _run_answering: *answering
 
@@ -52,4 +52,4 @@
   strategy: ansible.builtin.linear
   tasks:
     - name: Unlock the cluster
-      ansible.builtin.import_tasks: _parts/tasks/release_lock.yml
+      ansible.builtin.import_tasks: plays/tasks/release_lock.yml

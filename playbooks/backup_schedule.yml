@@ -2,10 +2,10 @@
 # Has this computer back up the cluster by a systemd timer: -e backup_schedule=daily, or another time that systemd.time(7) knows; `never` removes it.
 # The timer does what the person who runs this does: the same inventories, from the same directory.
 - name: Check the options
-  ansible.builtin.import_playbook: _parts/options.yml
+  ansible.builtin.import_playbook: plays/check_options.yml
 
 - name: Check --limit
-  ansible.builtin.import_playbook: _parts/within_limit.yml
+  ansible.builtin.import_playbook: plays/require_host_in_limit.yml
   vars:
     _run_needed: localhost
 
@@ -35,7 +35,7 @@
   tasks:
     # A timer can still be removed when its cluster is gone.
     - name: Check that the inventory has machines
-      ansible.builtin.import_tasks: _parts/tasks/check_machines.yml
+      ansible.builtin.import_tasks: plays/tasks/check_machines.yml
       when: backup_schedule | default('') != 'never'
 
     - name: Validate the schedule with systemd
@@ -84,7 +84,7 @@
 
     - name: Write the backup timer and service units
       ansible.builtin.template:
-        src: _parts/templates/backup.{{ item }}.j2
+        src: plays/templates/backup.{{ item }}.j2
         dest: /etc/systemd/system/{{ __name }}.{{ item }}
         mode: "0644"
       vars:

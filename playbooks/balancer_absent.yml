@@ -2,7 +2,7 @@
 # Removes the load balancer from all machines, or from those of --limit. The package of HAProxy stays.
 # Take the machines out of the group cluster_balancer too, because aurora.cluster.site would install the balancer again.
 - name: Check that the inventory has machines
-  ansible.builtin.import_playbook: _parts/inventory.yml
+  ansible.builtin.import_playbook: plays/require_hosts.yml
 
 - name: Remove the load balancer
   hosts: aurora_cluster
@@ -11,14 +11,14 @@
   become: true
   tasks:
     - name: Plan the removal
-      ansible.builtin.import_tasks: _parts/tasks/plan_removal.yml
+      ansible.builtin.import_tasks: plays/tasks/plan_removal.yml
       vars:
         _run_removed_components: [cluster_balancer]
         _run_removed_anywhere: [cluster_balancer]
         _run_removed_packages: []
 
     - name: Lock the cluster
-      ansible.builtin.import_tasks: _parts/tasks/lock.yml
+      ansible.builtin.import_tasks: plays/tasks/lock.yml
       when: not ansible_check_mode
 
     - name: Uninstall the load balancer
@@ -28,4 +28,4 @@
       when: ansible_facts['aurora_cluster_cluster_balancer'].ownership.deployed
 
     - name: Unlock the cluster
-      ansible.builtin.import_tasks: _parts/tasks/release_lock.yml
+      ansible.builtin.import_tasks: plays/tasks/release_lock.yml

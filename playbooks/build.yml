@@ -1,7 +1,7 @@
 ---
 # Builds Aurora or Mesos in a checkout of the user's, and keeps the archives for the roles; docs/which-aurora.md.
 - name: Check the options
-  ansible.builtin.import_playbook: _parts/options.yml
+  ansible.builtin.import_playbook: plays/check_options.yml
 
 - name: Find the build machine
   hosts: "{{ 'localhost' | aurora.cluster._with_whole_values }}"
@@ -17,7 +17,7 @@
       when: build_machine | default('localhost') not in groups['all'] + ['localhost']
 
 - name: Check --limit
-  ansible.builtin.import_playbook: _parts/within_limit.yml
+  ansible.builtin.import_playbook: plays/require_host_in_limit.yml
   vars:
     _run_needed: "{{ hostvars['localhost'].build_machine | default('localhost') }}"
 

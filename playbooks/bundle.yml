@@ -1,10 +1,10 @@
 ---
 # Where there is a network, for one where there is none: completes the directory of packages; docs/networks.md.
 - name: Check the options
-  ansible.builtin.import_playbook: _parts/options.yml
+  ansible.builtin.import_playbook: plays/check_options.yml
 
 - name: Check --limit
-  ansible.builtin.import_playbook: _parts/within_limit.yml
+  ansible.builtin.import_playbook: plays/require_host_in_limit.yml
   vars:
     _run_needed: localhost
 
@@ -27,7 +27,7 @@
 
 # After the first play, because hostvars is not defined before it.
 - name: Download the Aurora scheduler release
-  ansible.builtin.import_playbook: _parts/release.yml
+  ansible.builtin.import_playbook: plays/download_scheduler.yml
 
 - name: Download everything needed for an offline installation
   hosts: localhost

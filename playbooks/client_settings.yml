@@ -1,7 +1,7 @@
 ---
 # Changes nothing on the machines. Writes the settings for Aurora's clients on a computer outside the cluster; docs/teams.md.
 - name: Check that the inventory has machines
-  ansible.builtin.import_playbook: _parts/inventory.yml
+  ansible.builtin.import_playbook: plays/require_hosts.yml
 
 - name: Write the settings for a user's clients
   # In a cluster without schedulers, the first machine reports the error. Ansible would warn of a missing group.

@@ -1,10 +1,10 @@
 ---
 # Changes nothing on the machines. Writes one archive on the controller, for a person who helps from afar.
 - name: Check that the inventory has machines
-  ansible.builtin.import_playbook: _parts/inventory.yml
+  ansible.builtin.import_playbook: plays/require_hosts.yml
 
 - name: Query every machine
-  ansible.builtin.import_playbook: _parts/state.yml
+  ansible.builtin.import_playbook: plays/gather_status.yml
   vars:
     _run_timeout: "{{ 'status_timeout' | aurora.cluster._read }}"
 
@@ -73,7 +73,7 @@
               when: __fetched.timedout is not defined
       rescue:
         - name: Continue without a machine that does not answer
-          ansible.builtin.include_tasks: _parts/tasks/no_answer.yml
+          ansible.builtin.include_tasks: plays/tasks/no_answer.yml
 
     - name: Skip machines that do not answer
       ansible.builtin.meta: end_host
@@ -89,7 +89,7 @@
       when: groups['zookeeper'] | default([]) | length > 0
 
     - name: Continue without a machine that does not answer
-      ansible.builtin.import_tasks: _parts/tasks/no_answer.yml
+      ansible.builtin.import_tasks: plays/tasks/no_answer.yml
       delegate_to: "{{ inventory_hostname }}" # or run_once would record it for all machines
       delegate_facts: true
       run_once: true

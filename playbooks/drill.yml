@@ -2,7 +2,7 @@
 # Makes daemons and machines fail on purpose, one failure after another, and tells what the cluster made of each. Every failure that lasts is
 # undone by the machine that has it, whatever becomes of this run.
 - name: Check that --limit is not used
-  ansible.builtin.import_playbook: _parts/whole.yml
+  ansible.builtin.import_playbook: plays/require_all_hosts.yml
   vars:
     _run_why: Any machine may be a leader, so a drill needs the whole cluster.
 
@@ -12,14 +12,14 @@
   any_errors_fatal: true
   tasks:
     - name: Read the list of failures to inject
-      ansible.builtin.import_tasks: _parts/tasks/choose.yml
+      ansible.builtin.import_tasks: plays/tasks/choose.yml
       vars:
         _run_choice: drill_failures
         _run_choices: "{{ _run_usual + ['reboot'] }}"
         _run_usual: [zookeeper-leader, master-leader, scheduler-leader, scheduler, agent, cut-off, zookeeper-majority, disk]
 
     - name: Require confirmation
-      ansible.builtin.import_tasks: _parts/tasks/confirm.yml
+      ansible.builtin.import_tasks: plays/tasks/confirm.yml
       vars:
         _run_loss: >-
           This drill deliberately injects failures into the cluster: {{ __aurora_cluster_chosen | join(', ') }}.
@@ -60,7 +60,7 @@
       when: __machine.stdout == __got_controller.stdout or ansible_connection | default('ssh') not in ['ssh', 'ansible.builtin.ssh']
 
 - name: Query every machine
-  ansible.builtin.import_playbook: _parts/state.yml
+  ansible.builtin.import_playbook: plays/gather_status.yml
 
 - name: Check that the cluster is healthy
   hosts: localhost,all
@@ -97,11 +97,11 @@
     __targets: "{{ hostvars | aurora.cluster._route_targets(groups, __aurora_cluster_routes.healthy | default({})) }}"
   tasks:
     - name: Lock the cluster
-      ansible.builtin.include_tasks: _parts/tasks/lock.yml
+      ansible.builtin.include_tasks: plays/tasks/lock.yml
       when: not ansible_check_mode
 
     - name: Inject each failure
-      ansible.builtin.include_tasks: _parts/tasks/drill.yml
+      ansible.builtin.include_tasks: plays/tasks/drill.yml
       loop: "{{ __aurora_cluster_chosen }}"
       loop_control:
         loop_var: __failure
@@ -115,7 +115,7 @@
       when: not ansible_check_mode
 
     - name: Unlock the cluster
-      ansible.builtin.import_tasks: _parts/tasks/release_lock.yml
+      ansible.builtin.import_tasks: plays/tasks/release_lock.yml
 
     - name: Fail if the drill found problems
       ansible.builtin.fail:

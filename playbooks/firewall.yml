@@ -1,7 +1,7 @@
 ---
 # Brings the machines' firewall to the wanted state, as every playbook does that writes the hosts files, and takes it away where firewall_enabled is false.
 - name: Check that the inventory has machines
-  ansible.builtin.import_playbook: _parts/inventory.yml
+  ansible.builtin.import_playbook: plays/require_hosts.yml
 
 - name: Configure the firewall on every machine
   hosts: aurora_cluster
@@ -13,7 +13,7 @@
     - name: Check the controller's secrets
       ansible.builtin.include_role:
         name: aurora.cluster._common
-        tasks_from: check_secrets
+        tasks_from: security/check_secrets
       vars:
         _common_check_once: true
       tags: [always]

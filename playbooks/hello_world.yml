@@ -1,6 +1,6 @@
 ---
 - name: Check that the inventory has machines
-  ansible.builtin.import_playbook: _parts/inventory.yml
+  ansible.builtin.import_playbook: plays/require_hosts.yml
 
 - name: Check for a devtools machine
   hosts: "{{ 'localhost' | aurora.cluster._with_whole_values }}"
@@ -33,7 +33,7 @@
     - name: Check the controller's secrets
       ansible.builtin.include_role:
         name: aurora.cluster._common
-        tasks_from: check_secrets
+        tasks_from: security/check_secrets
       tags: [always]
 
     - name: Run Hello World and read its output

@@ -1,6 +1,6 @@
 ---
 - name: Check the options
-  ansible.builtin.import_playbook: _parts/options.yml
+  ansible.builtin.import_playbook: plays/check_options.yml
 
 - name: Remove the cluster's entries from every machine's hosts file
   ansible.builtin.import_playbook: hosts.yml

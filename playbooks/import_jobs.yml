@@ -1,7 +1,7 @@
 ---
 # Creates the jobs that another cluster had, or this one before its scheduler was replaced: -e import_from=FILE, a backup that an Aurora scheduler wrote.
 - name: Check that the inventory has machines
-  ansible.builtin.import_playbook: _parts/inventory.yml
+  ansible.builtin.import_playbook: plays/require_hosts.yml
 
 - name: Check for a backup and a scheduler
   hosts: localhost,all

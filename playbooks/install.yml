@@ -1,17 +1,17 @@
 ---
 - name: Check that the inventory has machines
-  ansible.builtin.import_playbook: _parts/inventory.yml
+  ansible.builtin.import_playbook: plays/require_hosts.yml
 
 - name: Check the inventory and the machines
   ansible.builtin.import_playbook: preflight.yml
 
 - name: Gather facts from all machines and plan the changes
-  ansible.builtin.import_playbook: _parts/look.yml
+  ansible.builtin.import_playbook: plays/plan.yml
   vars:
     _run_configures: false
 
 - name: Install software
-  ansible.builtin.import_playbook: _parts/programs.yml
+  ansible.builtin.import_playbook: plays/install.yml
 
 - name: Finish the run
-  ansible.builtin.import_playbook: _parts/unlock.yml
+  ansible.builtin.import_playbook: plays/unlock.yml

@@ -1,7 +1,7 @@
 ---
 # Makes the cluster's jobs what job files say: -e jobs_from=~/jobs, a directory, a file, or several. --check shows the plan.
 - name: Check that the inventory has machines
-  ansible.builtin.import_playbook: _parts/inventory.yml
+  ansible.builtin.import_playbook: plays/require_hosts.yml
 
 - name: Check for job files and a devtools machine
   hosts: localhost,all

@@ -28,7 +28,7 @@
   ansible.builtin.import_playbook: preflight.yml
 
 - name: Gather facts about the monitoring services
-  ansible.builtin.import_playbook: _parts/look.yml
+  ansible.builtin.import_playbook: plays/plan.yml
   vars:
     _run_writes_hosts: true
     _run_components: [cluster_monitoring]
@@ -38,9 +38,9 @@
   vars: {_run_compared: true}
 
 - name: Deploy monitoring
-  ansible.builtin.import_playbook: _parts/monitoring.yml
+  ansible.builtin.import_playbook: plays/deploy_monitoring.yml
   vars:
-    _run_exporter_hosts: "{{ groups['aurora_cluster'] }}"
+    _run_all_exporters: true
 
 - name: Finish the run
   ansible.builtin.import_playbook: verify.yml
@@ -48,7 +48,7 @@
     _run_components: [cluster_monitoring]
 
 - name: Test the receiver of alerts
-  hosts: "{{ hostvars | default({}) | aurora.cluster._testing_alerts(groups) | default('all:!all', true) }}"
+  hosts: "{{ query('aurora.cluster.plan', 'testing_alerts') }}"
   gather_facts: false
   strategy: ansible.builtin.linear
   become: true

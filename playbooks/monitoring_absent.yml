@@ -2,7 +2,7 @@
 # Removes what aurora.cluster.monitoring installed, except Prometheus' package and data. If the inventory has the group cluster_monitoring, empty it first:
 # aurora.cluster.site would install the monitoring again.
 - name: Check that the inventory has machines
-  ansible.builtin.import_playbook: _parts/inventory.yml
+  ansible.builtin.import_playbook: plays/require_hosts.yml
 
 - name: Remove monitoring
   hosts: aurora_cluster
@@ -11,13 +11,13 @@
   become: true
   tasks:
     - name: Plan the removal
-      ansible.builtin.import_tasks: _parts/tasks/plan_removal.yml
+      ansible.builtin.import_tasks: plays/tasks/plan_removal.yml
       vars:
         _run_removed_components: [cluster_monitoring]
         _run_removed_packages: [prometheus-node-exporter]
 
     - name: Lock the cluster
-      ansible.builtin.import_tasks: _parts/tasks/lock.yml
+      ansible.builtin.import_tasks: plays/tasks/lock.yml
       when: not ansible_check_mode
 
     - name: Uninstall monitoring
@@ -26,4 +26,4 @@
         tasks_from: uninstall
 
     - name: Unlock the cluster
-      ansible.builtin.import_tasks: _parts/tasks/release_lock.yml
+      ansible.builtin.import_tasks: plays/tasks/release_lock.yml

@@ -1,10 +1,10 @@
 ---
 # Makes the packages of Mesos and Aurora whose sources are in the collection: on this computer and without root, or else on a machine; docs/which-aurora.md.
 - name: Check the options
-  ansible.builtin.import_playbook: _parts/options.yml
+  ansible.builtin.import_playbook: plays/check_options.yml
 
 - name: Check --limit
-  ansible.builtin.import_playbook: _parts/within_limit.yml
+  ansible.builtin.import_playbook: plays/require_host_in_limit.yml
   vars:
     _run_needed: localhost
 
@@ -89,7 +89,7 @@
     - name: Build the packages and copy them to the controller
       ansible.builtin.include_role:
         name: aurora.cluster._common
-        tasks_from: embedded_packages
+        tasks_from: install/embedded_packages
       vars:
         _common_build: "{{ hostvars.localhost.__aurora_cluster_build }}"
 

@@ -4,7 +4,7 @@
   ansible.builtin.import_playbook: preflight.yml
 
 - name: Plan the changes
-  ansible.builtin.import_playbook: _parts/look.yml
+  ansible.builtin.import_playbook: plays/plan.yml
   vars:
     _run_writes_hosts: true
     _run_changes: false

@@ -1,9 +1,9 @@
 ---
 - name: Check the options
-  ansible.builtin.import_playbook: _parts/options.yml
+  ansible.builtin.import_playbook: plays/check_options.yml
 
 - name: Check that --limit is not used
-  ansible.builtin.import_playbook: _parts/unlimited.yml
+  ansible.builtin.import_playbook: plays/require_no_limit.yml
   vars:
     _run_why: All machines in the inventory are created together.
 
@@ -15,7 +15,7 @@
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
   tasks:
     - name: Check that a provider is set
-      ansible.builtin.import_tasks: _parts/tasks/provider.yml
+      ansible.builtin.import_tasks: plays/tasks/provider.yml
 
     - name: Create the machines using the configured provider
       ansible.builtin.include_role:

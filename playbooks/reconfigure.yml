@@ -2,20 +2,20 @@
 # Deploys what Mesos does not let an agent change: attributes, resources, name, port, work directory. Each such agent is drained and becomes a
 # new one, a canary first, then batches (mesos_slave_serial).
 - name: Check that the inventory has Mesos masters
-  ansible.builtin.import_playbook: _parts/masters.yml
+  ansible.builtin.import_playbook: plays/require_masters.yml
 
 - name: Check the inventory and the machines
   ansible.builtin.import_playbook: preflight.yml
 
 - name: Gather facts about the Mesos agents
-  ansible.builtin.import_playbook: _parts/look.yml
+  ansible.builtin.import_playbook: plays/plan.yml
   vars:
     _run_writes_hosts: true
     _run_components: [mesos_slave]
     _run_operation: reconfigure
 
 - name: Plan the drains
-  hosts: "{{ hostvars | default({}) | aurora.cluster.plan_hosts('mesos_slave', 'renew') }}"
+  hosts: "{{ query('aurora.cluster.plan', 'renewed_agents') }}"
   gather_facts: false
   strategy: ansible.builtin.linear
   any_errors_fatal: true
@@ -32,7 +32,7 @@
   vars: {_run_compared: true}
 
 - name: Deploy the Mesos agents
-  ansible.builtin.import_playbook: _parts/agents.yml
+  ansible.builtin.import_playbook: plays/deploy_agents.yml
 
 - name: Check the Mesos agents
   ansible.builtin.import_playbook: verify.yml

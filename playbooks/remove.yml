@@ -1,27 +1,27 @@
 ---
 # Takes agents out of the cluster for good: -e machines=agent3,agent4.
 - name: Check that the inventory has Mesos masters
-  ansible.builtin.import_playbook: _parts/masters.yml
+  ansible.builtin.import_playbook: plays/require_masters.yml
 
 - name: Gather facts about the Mesos masters
-  ansible.builtin.import_playbook: _parts/look.yml
+  ansible.builtin.import_playbook: plays/plan.yml
   vars:
     _run_components: [mesos_master]
     _run_changes: true
     _run_planned: false
 
 - name: Drain the Mesos agents being removed
-  hosts: "{{ hostvars | default({}) | aurora.cluster._lock_hosts(groups, '__aurora_cluster_plan') }}"
+  hosts: "{{ query('aurora.cluster.plan', 'lock_holders', '__aurora_cluster_plan') }}"
   gather_facts: false
   strategy: ansible.builtin.linear
   any_errors_fatal: true
   become: true
   tasks:
     - name: Read the list of target machines
-      ansible.builtin.import_tasks: _parts/tasks/machines.yml
+      ansible.builtin.import_tasks: plays/tasks/machines.yml
 
     - name: Check that the machines are in the inventory
-      ansible.builtin.include_tasks: _parts/tasks/refuse.yml
+      ansible.builtin.include_tasks: plays/tasks/refuse.yml
       vars:
         __missing: "{{ __aurora_cluster_machines | difference(groups['all']) }}"
         _run_refusals:
@@ -46,7 +46,7 @@
         mesos_slave_drain_agents: "{{ __aurora_cluster_machines | aurora.cluster.agent_names(hostvars) }}"
 
 - name: Remove Mesos agents
-  hosts: "{{ hostvars | default({}) | aurora.cluster._chosen_machines }}"
+  hosts: "{{ query('aurora.cluster.plan', 'chosen_machines') }}"
   gather_facts: false
   strategy: ansible.builtin.linear
   any_errors_fatal: true
@@ -84,4 +84,4 @@
     hosts_leaving: "{{ hostvars.values() | selectattr('__aurora_cluster_left', 'defined') | map(attribute='inventory_hostname') }}"
 
 - name: Finish the run
-  ansible.builtin.import_playbook: _parts/unlock.yml
+  ansible.builtin.import_playbook: plays/unlock.yml

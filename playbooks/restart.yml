@@ -2,7 +2,7 @@
 # Restarts daemons as they are, one member after another as site does: all of them, or -e restart_components=mesos_master,aurora_scheduler.
 # With -e restart_reinit=MACHINE only that member restarts. It moves its state aside, and copies the state of the others.
 - name: Check the options
-  ansible.builtin.import_playbook: _parts/options.yml
+  ansible.builtin.import_playbook: plays/check_options.yml
 
 - name: Determine which components to restart
   hosts: "{{ 'localhost,all' | aurora.cluster._with_whole_values }}"
@@ -10,7 +10,7 @@
   any_errors_fatal: true
   tasks:
     - name: Read the list of components
-      ansible.builtin.import_tasks: _parts/tasks/choose.yml
+      ansible.builtin.import_tasks: plays/tasks/choose.yml
       vars:
         _run_choice: restart_components
         _run_choices: "{{ 'daemons' | aurora.cluster._components }}"
@@ -26,7 +26,7 @@
   ansible.builtin.import_playbook: preflight.yml
 
 - name: Gather facts and plan the changes
-  ansible.builtin.import_playbook: _parts/look.yml
+  ansible.builtin.import_playbook: plays/plan.yml
   vars:
     _run_components: "{{ __aurora_cluster_chosen }}"
     _run_restart: true
@@ -41,12 +41,10 @@
   become: true
   tasks:
     - name: Give the daemons the machine's address
-      ansible.builtin.import_tasks: _parts/tasks/follow_address.yml
+      ansible.builtin.import_tasks: plays/tasks/follow_address.yml
 
 - name: Restart the components in order
-  ansible.builtin.import_playbook: _parts/in_order.yml
-  vars:
-    _run_step: restart
+  ansible.builtin.import_playbook: plays/deploy_daemons.yml
 
 - name: Check the running cluster
   ansible.builtin.import_playbook: verify.yml

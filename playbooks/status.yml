@@ -1,10 +1,10 @@
 ---
 # Changes nothing. Ends with an error unless the daemons serve. Work that suffers is shown, and is no error.
 - name: Check that the inventory has machines
-  ansible.builtin.import_playbook: _parts/inventory.yml
+  ansible.builtin.import_playbook: plays/require_hosts.yml
 
 - name: Query every machine
-  ansible.builtin.import_playbook: _parts/state.yml
+  ansible.builtin.import_playbook: plays/gather_status.yml
   vars:
     _run_timeout: "{{ 'status_timeout' | aurora.cluster._read }}"
 
@@ -21,7 +21,7 @@
 
     - name: Write the status page
       ansible.builtin.template:
-        src: _parts/templates/status.html.j2
+        src: plays/templates/status.html.j2
         dest: "{{ 'status_page' | aurora.cluster._read | expanduser | realpath }}" # a module would read a relative path from the playbook's directory
         mode: "0644"
       delegate_to: localhost

@@ -2,7 +2,7 @@
 # Installs Debian's updates and reboots machines that need it: those with only an agent first, drained, then those with members of ensembles, one at a
 # time. plugins/plugin_utils/_plan/machines.py decides. A run can be interrupted: the next one continues with what the machines note of it.
 - name: Check that --limit is not used
-  ansible.builtin.import_playbook: _parts/whole.yml
+  ansible.builtin.import_playbook: plays/require_all_hosts.yml
   vars:
     _run_why: >-
       The update order depends on the whole cluster. To update only some machines, list them, for example -e update_machines_only=agent1,agent2.
@@ -14,7 +14,7 @@
   any_errors_fatal: true
   tasks:
     - name: Determine which machines to update
-      ansible.builtin.import_tasks: _parts/tasks/choose.yml
+      ansible.builtin.import_tasks: plays/tasks/choose.yml
       vars:
         _run_choice: update_machines_only
         _run_choices: "{{ groups['aurora_cluster'] }}"
@@ -37,7 +37,7 @@
   ansible.builtin.import_playbook: preflight.yml
 
 - name: Gather facts from all machines
-  ansible.builtin.import_playbook: _parts/look.yml
+  ansible.builtin.import_playbook: plays/plan.yml
   vars:
     _run_changes: false
     _run_planned: false
@@ -100,7 +100,7 @@
       when: __aurora_cluster_updates.drains | length > 0
 
     - name: Refuse unsafe updates
-      ansible.builtin.include_tasks: _parts/tasks/refuse.yml
+      ansible.builtin.include_tasks: plays/tasks/refuse.yml
       vars:
         _run_refusals: "{{ __aurora_cluster_updates.refusals }}"
       when: _run_refusals | length > 0
@@ -110,7 +110,7 @@
       when: ansible_check_mode or not __aurora_cluster_updates.to_do
 
     - name: Lock the cluster
-      ansible.builtin.include_tasks: _parts/tasks/lock.yml
+      ansible.builtin.include_tasks: plays/tasks/lock.yml
 
     - name: Record which tasks are not running
       aurora.cluster.aurora_reconciliation:
@@ -125,7 +125,7 @@
 
 # No other machine is changed before the interrupted machines are healthy.
 - name: Finish the interrupted updates outside the ensembles
-  hosts: "{{ hostvars | default({}) | aurora.cluster._machine_turns('resumed agents') }}"
+  hosts: "{{ query('aurora.cluster.plan', 'machine_updates', 'resumed agents') }}"
   gather_facts: false
   strategy: ansible.builtin.linear
   any_errors_fatal: true
@@ -133,7 +133,9 @@
   vars: *proxy
   tasks: &turn
     - name: Check the earlier batches
-      ansible.builtin.import_tasks: _parts/tasks/check_batches.yml
+      ansible.builtin.import_role:
+        name: aurora.cluster._common
+        tasks_from: rollout/check_batches
 
     - name: Stop here in check mode
       ansible.builtin.meta: end_play
@@ -148,11 +150,11 @@
       when: __deadline | length > 0 and now().isoformat() > __deadline
 
     - name: Update the machine and report any failure
-      ansible.builtin.include_tasks: _parts/tasks/update.yml
+      ansible.builtin.include_tasks: plays/tasks/update.yml
       when: __aurora_cluster_late is skipped # after end_host, the machine would count as lost
 
 - name: Finish the interrupted updates of ensemble members, one at a time
-  hosts: "{{ hostvars | default({}) | aurora.cluster._machine_turns('resumed members') }}"
+  hosts: "{{ query('aurora.cluster.plan', 'machine_updates', 'resumed members') }}"
   gather_facts: false
   strategy: ansible.builtin.linear
   serial: 1
@@ -162,7 +164,7 @@
   tasks: *turn
 
 - name: Update the machines outside the ensembles (canary first, then in batches)
-  hosts: "{{ hostvars | default({}) | aurora.cluster._machine_turns('agents') }}"
+  hosts: "{{ query('aurora.cluster.plan', 'machine_updates', 'agents') }}"
   gather_facts: false
   strategy: ansible.builtin.linear
   serial: "{{ hostvars | default({}) | aurora.cluster.setting(groups, 'mesos_slave_serial') }}"
@@ -172,7 +174,7 @@
   tasks: *turn
 
 - name: Update the machines that host ensemble members or load balancers, one at a time
-  hosts: "{{ hostvars | default({}) | aurora.cluster._machine_turns('members') }}"
+  hosts: "{{ query('aurora.cluster.plan', 'machine_updates', 'members') }}"
   gather_facts: false
   strategy: ansible.builtin.linear
   serial: 1

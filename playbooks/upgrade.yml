@@ -2,7 +2,7 @@
 # Brings the versions that the inventory names: fetched everywhere before the first daemon is touched, then one member after another, each
 # proven before the next. The run ends with the first that does not come back. With the old versions the same command goes back.
 - name: Check that --limit is not used
-  ansible.builtin.import_playbook: _parts/whole.yml
+  ansible.builtin.import_playbook: plays/require_all_hosts.yml
   vars:
     _run_why: An upgrade starts with a backup taken from the leaders, and any machine may be a leader. To upgrade only some machines, without a
       backup, use aurora.cluster.site.
@@ -11,23 +11,23 @@
   ansible.builtin.import_playbook: preflight.yml
 
 - name: Gather facts from all machines and plan the changes
-  ansible.builtin.import_playbook: _parts/look.yml
+  ansible.builtin.import_playbook: plays/plan.yml
 
 - name: Back up the cluster if anything will be installed
-  ansible.builtin.import_playbook: _parts/save.yml
+  ansible.builtin.import_playbook: plays/take_backup.yml
   when: __aurora_cluster_plan.rows | selectattr('state', 'equalto', 'install') | length > 0
 
 - name: Download the new versions to every machine
-  ansible.builtin.import_playbook: _parts/programs.yml
+  ansible.builtin.import_playbook: plays/install.yml
 
 - name: Upgrade the components in order
-  ansible.builtin.import_playbook: _parts/in_order.yml
+  ansible.builtin.import_playbook: plays/deploy_daemons.yml
 
 - name: Upgrade the Aurora clients
-  ansible.builtin.import_playbook: _parts/clients.yml
+  ansible.builtin.import_playbook: plays/deploy_clients.yml
 
 - name: Deploy monitoring
-  ansible.builtin.import_playbook: _parts/monitoring.yml
+  ansible.builtin.import_playbook: plays/deploy_monitoring.yml
 
 - name: Check the running cluster
   ansible.builtin.import_playbook: verify.yml

@@ -8,7 +8,7 @@
     - name: Check that the other masters can maintain quorum
       ansible.builtin.include_role:
         name: aurora.cluster._common
-        tasks_from: quorum
+        tasks_from: rollout/quorum
       vars:
         _common_component: mesos_master
         _common_needs: []

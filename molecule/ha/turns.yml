@@ -1,8 +1,8 @@
 ---
 - name: Plan
-  ansible.builtin.import_playbook: aurora.cluster.look
+  ansible.builtin.import_playbook: ../../playbooks/plays/plan.yml
   vars:
-    changes: false
+    _run_changes: false
 
 - name: Tell each member's turn
   hosts: one

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The steps in which a role in a user's play gets its plan. roles/_common/tasks/_alone.yml registers the result of each step for the next.
+"""The steps in which a role in a user's play gets its plan. roles/_common/tasks/rollout/standalone.yml registers the result of each step for the next.
 
 Each host checks and describes itself, because hostvars lacks a role's parameters. The step `plan` reports the errors of all hosts together.
 """
@@ -21,12 +21,10 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.client_ports 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.first_start import explain_unseen_servers
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import expect_restarts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import is_new_ensemble, judge_ensemble
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.own_play import (
-    Play,
-    list_batches,
-    plan_play,
-)
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.own_play import Play, plan_play
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import is_confirmed
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rollout import list_batches
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import read_rows
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.ways_out import CHOOSE_HISTORY
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.role_machine import (
@@ -128,7 +126,7 @@ class ActionModule(ComponentAction):
             "first_start": self.judge_first_start,
             "compare": self.compare_histories,
             "plan": self.make_plan,
-            "order": self.order_turns,
+            "batches": self.make_batches,
         }
         spec = {"role": {"required": True, "choices": [*COMPONENTS]}, "step": {"required": True, "choices": [*steps]}}
         _checked, given = self.validate_argument_spec(spec)
@@ -148,7 +146,6 @@ class ActionModule(ComponentAction):
         return {
             "call": self._task._uuid,
             "in_step": strategy.endswith(("linear", "debug")),
-            "is_ensemble": role in ENSEMBLES,
             "errors": errors,
             "questions": {} if errors else build_questions(role, variables),
         }
@@ -248,7 +245,6 @@ class ActionModule(ComponentAction):
         ensemble = group if role in ENSEMBLES else []
         return {
             **plan,
-            "to_do": any(plan["turns"].values()),
             "locked": sorted(looks)[:MOST_LOCKS],
             "founds": {role: looks} if ensemble and play.unordered and all(map(is_bare, looks.values())) else {},
             "members": list_members(role, ensemble, looks, hostvars) if ensemble else [],
@@ -262,7 +258,12 @@ class ActionModule(ComponentAction):
         own = RoleVariables("zookeeper", task_vars, self._templar)[name]
         return ports if own == ports[task_vars["inventory_hostname"]] else dict.fromkeys(ports, own)
 
-    def order_turns(self, role: str, task_vars: Values) -> Values:
-        variables = RoleVariables(role, task_vars, self._templar)
-        serial = plain(variables["mesos_slave_serial"]) if role == "mesos_slave" else 1
-        return {"batches": list_batches(task_vars[PLAN]["turns"], task_vars["hostvars"], role, serial)}
+    def make_batches(self, role: str, task_vars: Values) -> Values:
+        serial = 1
+        if role == "mesos_slave":
+            if "_run_rollout" in task_vars:  # the play has `serial`, or each agent would skip each other batch
+                return {"batches": [list(task_vars["ansible_play_batch"])]}
+            serial = plain(RoleVariables(role, task_vars, self._templar)["mesos_slave_serial"])
+        facts = plain(self._templar.template(task_vars["__aurora_cluster_plan"])["rows"])
+        rows = read_rows(fact for fact in facts if fact["component"] == role)
+        return {"batches": list_batches(rows, task_vars["hostvars"], serial)}

@@ -22,9 +22,10 @@ options:
       - V(check) checks the host's group and variables, V(look) inspects the host, and V(peer) inspects another member of its ensemble.
       - V(first_start) decides without a plan whether a ZooKeeper ensemble is new.
       - V(compare) fails if a ZooKeeper server may have another history than the servers outside the run.
-      - V(plan) makes the plan, and V(order) divides the members into batches.
+      - V(plan) makes the plan.
+      - V(batches) divides the members into batches, also by the plan of a playbook.
     type: str
-    choices: [check, look, peer, first_start, compare, plan, order]
+    choices: [check, look, peer, first_start, compare, plan, batches]
     required: true
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes
@@ -50,13 +51,13 @@ is_new:
   description: Whether all servers were inspected, and none has data.
   returned: by the step V(first_start)
   type: bool
-turns:
-  description: The turn of each host. It is empty for a host without changes.
+phases:
+  description: The phase of the rollout, by component and host. It is empty for a host without changes.
   returned: by the step V(plan)
   type: dict
 batches:
   description: The hosts that join or restart, with one list for each batch.
-  returned: by the step V(order)
+  returned: by the step V(batches)
   type: list
   elements: list
 """

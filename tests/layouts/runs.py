@@ -65,7 +65,7 @@ BETWEEN = {
 def called_by_users() -> list[str]:
     """Return the playbooks by their files, without those that only tell a new name."""
     files = [
-        path for path in PLAYBOOKS.glob("[!_]*.yml") if "import_playbook: _parts/former.yml" not in path.read_text()
+        path for path in PLAYBOOKS.glob("[!_]*.yml") if "import_playbook: plays/former.yml" not in path.read_text()
     ]
     return [path.stem for path in files]
 

@@ -164,7 +164,9 @@ def check_success(done):
 def play_agent(cluster, *options):
     """Apply the agent's role in a user's second play, whose own variables declare the shop."""
     play = {"hosts": "two", "gather_facts": False, "roles": ["aurora.cluster.mesos_slave"]}
-    check = {"include_role": {"name": "aurora.cluster._common", "tasks_from": "check_secrets"}}  # as any role does
+    check = {
+        "include_role": {"name": "aurora.cluster._common", "tasks_from": "security/check_secrets"}
+    }  # as any role does
     earlier = {"hosts": "two", "gather_facts": False, "tasks": [check]}
     plays = [earlier, {**play, "vars": {"aurora_cluster_job_roles": {"shop": SHOP}}}]
     (cluster.home / "own.yml").write_text(yaml.safe_dump(plays))

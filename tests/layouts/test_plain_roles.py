@@ -71,7 +71,7 @@ def test_a_second_run_skips_few_tasks_and_only_warns_of_the_machine(make_cluster
         print(role, "skips", skipped)
         assert (int(changed), int(skipped) <= 10) == (0, True), said
         assert f"[WARNING]: host one: {UNSUPPORTED}" in said
-        assert "/_act.yml" not in said
+        assert "/rollout/locked.yml" not in said
 
     # A plan without work may leave a member stopped on purpose.
     assert succeeds(cluster, "one", "systemctl stop zookeeper")

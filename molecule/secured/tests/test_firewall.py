@@ -76,7 +76,7 @@ except TimeoutError:
 def test_a_new_machine_is_allowed_by_a_machine_outside_the_run(tmp_path):
     """As hosts.yml does under --limit."""
     playbooks = USER.home / ".ansible/collections/ansible_collections/aurora/cluster/playbooks"
-    allow = {"file": str(playbooks / "_parts/tasks/allow_in_firewall.yml")}
+    allow = {"file": str(playbooks / "plays/tasks/allow_in_firewall.yml")}
     machines = {"_run_newcomers": [THREE], "_run_others": [TWO]}
     play = {"hosts": THREE, "gather_facts": False, "become": True, "vars": machines}
     (tmp_path / "allow.yml").write_text(json.dumps([{**play, "tasks": [{"ansible.builtin.include_tasks": allow}]}]))

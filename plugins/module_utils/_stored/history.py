@@ -105,7 +105,7 @@ def _read_server(data: Path, log_data: Path) -> History:
     # A server creates this directory before its first snapshot. Without it, the server would forget all later changes.
     if snapshots and not (log_data / "version-2").is_dir():
         history.damaged, history.lacks_logs = str(log_data / "version-2"), True
-    # An interrupted take_over.yml has replaced the snapshots, but not yet the logs.
+    # An interrupted restore has replaced the snapshots, but not yet the logs.
     if (log_data / "replaced-by").exists() and not (data / "replaced-by").exists():
         history.damaged = str(log_data / "version-2")
     return history

@@ -75,7 +75,7 @@ def tabulate_routes(routes: Mapping[str, Mapping[str, Any]]) -> list[tuple[str, 
 
 
 def list_targets(hostvars: Any, groups: Groups, healthy: Mapping[str, list[str]]) -> list[str]:
-    """Return the arguments of playbooks/_parts/files/send_requests.py: each route for HTTP that has instances, on each balancer."""
+    """Return the arguments of playbooks/plays/files/send_requests.py: each route for HTTP that has instances, on each balancer."""
     return [
         f"{_compose_url(route, hostvars[host], _find_address(hostvars[host], host))} {route['host'].replace(ANY_HOST, host)}"
         for route in cluster_routes(hostvars, groups)

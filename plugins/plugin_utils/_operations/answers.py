@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Choose which machines playbooks/_parts/state.yml asks, and collect their answers. Each machine answers for itself."""
+"""Choose which machines playbooks/plays/gather_status.yml asks, and collect their answers. Each machine answers for itself."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_of_play
 
 # The variables in which the machines keep their answers.
 STATE = "__aurora_cluster_state"
-OUTAGE = "__aurora_cluster_outage"
+OUTAGE = "_common_outage"
 EXAMINED = 20  # machines outside the ensembles whose journals are read; a terminal shows no more causes
 
 Groups = Mapping[str, list[str]]
@@ -102,8 +102,8 @@ def list_suspect_units(variables: Mapping[str, Any], host: str) -> list[str]:
     return units
 
 
-def list_hosts_to_examine(hostvars: Any, groups: Groups) -> list[str] | str:
-    """The filter _hosts_to_examine: return the machines with a fault, and then the ensembles too. A healthy cluster has none."""
+def list_hosts_to_examine(hostvars: Any, groups: Groups) -> list[str]:
+    """Return the machines with a fault, and then the ensembles too. A healthy cluster has none."""
     voters = {host for component in ENSEMBLES for host in groups.get(component, [])}
     witnesses, suspects = [], []
     for host in groups.get("aurora_cluster", []):
@@ -115,7 +115,7 @@ def list_hosts_to_examine(hostvars: Any, groups: Groups) -> list[str] | str:
         if host in voters and any(find_look(variables, component) for component in ENSEMBLES):
             witnesses.append(host)
     if not suspects:
-        return "all:!all"
+        return []
     return witnesses + [host for host in suspects if host not in voters][:EXAMINED]
 
 

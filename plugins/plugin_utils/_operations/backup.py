@@ -24,9 +24,9 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.restore
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.difference import unreadable
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import find_damaged_file
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.mounts import get_mounts
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import leads
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.resize import within
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.restoring import needs_backup
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rollout import leads
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import is_first_time, warn
 
 MANIFEST = "manifest.json"

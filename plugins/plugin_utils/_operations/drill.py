@@ -74,7 +74,7 @@ def fill(directory: str) -> list[str]:
 
 
 def own_file_systems(hostvars: Mapping, hosts: list[str]) -> list[str]:
-    """Return those whose agent's work is on a file system of its own, as findmnt said (playbooks/_parts/tasks/drill.yml): no other one is ever filled."""
+    """Return those whose agent's work is on a file system of its own, as findmnt said (playbooks/plays/tasks/drill.yml): no other one is ever filled."""
     return [host for host in hosts if hostvars[host].get("__aurora_cluster_findmnt", {}).get("stdout") == "/"]
 
 

@@ -41,7 +41,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import 
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.findings import compare_machines
 
-# See playbooks/_parts/state.yml.
+# See playbooks/plays/gather_status.yml.
 ROUTES = "__aurora_cluster_routes"
 
 

@@ -42,7 +42,7 @@ def packages_of(variables, defaults, prefix):
         return effective_value(variables, defaults, f"{prefix}_{name}")
 
     proxy = ["nginx"] if prefix == "aurora_scheduler" and int(effective("tls_port") or 0) else []
-    if released(variables, prefix):  # its package is there already (playbooks/_parts/release.yml)
+    if released(variables, prefix):  # its package is there already (playbooks/plays/download_scheduler.yml)
         return [*JAVA_PACKAGES, *proxy, *(effective("package_dependencies") or [])]
     own = [f"{effective('package_name')}={effective('package_version')}"]
     with_images = prefix == "mesos_slave_executor" and variables.get("mesos_slave_images") == "executor"

@@ -54,7 +54,7 @@ def unseen(
 
 
 def is_silent(variables: Mapping[str, Any]) -> bool:
-    """Return whether a task has exceeded status_timeout on a machine (playbooks/_parts/tasks/no_answer.yml)."""
+    """Return whether a task has exceeded status_timeout on a machine (playbooks/plays/tasks/no_answer.yml)."""
     return "exceeded" in (variables.get("_common_machine") or {})
 
 
@@ -77,50 +77,48 @@ def list_hosts_to_inspect(
     components: list[str],
     operation: str = "",
     only_reachable: bool = False,
-) -> list[str] | str:
-    """The filter _hosts_to_inspect: return the machines with components that still need inspection."""
+) -> list[str]:
+    """Return the machines with components that still need inspection."""
     hosts = unseen(groups.get("aurora_cluster", []), hostvars, plain_groups(groups), components, operation)
     left_out = set(list_unreachable(hostvars)) if only_reachable else set()
     if only_reachable:  # a machine with a full disk can take a login, but no module
         left_out |= {host for host in hosts if raw(hostvars, host).get("_common_machine", {}).get("problem")}
-    return [host for host in hosts if host not in left_out] or "all:!all"
+    return [host for host in hosts if host not in left_out]
 
 
-def list_hosts_with_release(hostvars: Any, groups: Mapping[str, list[str]]) -> list[str] | str:
-    """The filter _hosts_with_release: return one scheduler for each release of Aurora that the inventory names."""
+def list_hosts_with_release(hostvars: Any, groups: Mapping[str, list[str]]) -> list[str]:
+    """Return one scheduler for each release of Aurora that the inventory names."""
     found: dict[str, str] = {}
     for host in groups.get("aurora_scheduler", []):
         if host in hostvars and (release := find_given(hostvars, [host], "aurora_scheduler_release")):
             found.setdefault(str(release), host)
-    return list(found.values()) or "all:!all"
+    return list(found.values())
 
 
-def list_chosen_machines(hostvars: Any) -> list[str] | str:
-    """The filter _chosen_machines: return the agents that tasks/machines.yml has read from the option `machines`."""
-    return find_given(hostvars, hostvars, "__aurora_cluster_machines", "all:!all")
+def list_chosen_machines(hostvars: Any, _groups: Mapping[str, list[str]]) -> list[str]:
+    """Return the agents that tasks/machines.yml has read from the option `machines`."""
+    return find_given(hostvars, hostvars, "__aurora_cluster_machines", [])
 
 
-def list_hosts_to_update(
-    hostvars: Any, groups: Mapping[str, list[str]], state: str, leaving: list[str]
-) -> list[str] | str:
-    """The filter _hosts_to_update: return the machines whose hosts files the role hosts must look at. Preflight has compared only the usual entries."""
+def list_hosts_to_update(hostvars: Any, groups: Mapping[str, list[str]], state: str, leaving: list[str]) -> list[str]:
+    """Return the machines whose hosts files the role hosts must look at. Preflight has compared only the usual entries."""
     if leaving or state != "present":
-        return "aurora_cluster"
-    return hosts_files_to_write(groups.get("aurora_cluster", []), hostvars) or "all:!all"
+        return ["aurora_cluster"]
+    return hosts_files_to_write(groups.get("aurora_cluster", []), hostvars)
 
 
-def list_firewalls_to_update(hostvars: Any, groups: Mapping[str, list[str]], compared: bool) -> list[str] | str:
-    """The filter _firewalls_to_update: return the machines with a firewall. If preflight has just `compared` them, only differing firewalls count."""
+def list_firewalls_to_update(hostvars: Any, groups: Mapping[str, list[str]], compared: bool) -> list[str]:
+    """Return the machines with a firewall. If preflight has just `compared` them, only differing firewalls count."""
     hosts = select_hosts(groups.get("aurora_cluster", []), hostvars, "firewall_enabled")
     if compared:
         hosts = [host for host in hosts if (raw(hostvars, host).get("_common_machine") or {}).get("firewall", True)]
-    return hosts or "all:!all"
+    return hosts
 
 
-def list_telling_hosts(hostvars: Any, groups: Mapping[str, list[str]], state: str) -> list[str] | str:
-    """The filter _telling_hosts: return the machines that write the hosts files of others. An inventory without machines is refused on localhost."""
+def list_telling_hosts(hostvars: Any, groups: Mapping[str, list[str]], state: str) -> list[str]:
+    """Return the machines that write the hosts files of others. An inventory without machines is refused on localhost."""
     hosts = list(hosts_left_out(hostvars, groups)) if state == "present" else []
-    return hosts or ("all:!all" if groups.get("aurora_cluster") else "localhost")
+    return hosts or ([] if groups.get("aurora_cluster") else ["localhost"])
 
 
 def hosts_files_to_write(hosts: list[str], hostvars: Any) -> list[str]:
@@ -137,23 +135,23 @@ def hosts_left_out(hostvars: Any, groups: Mapping[str, list[str]]) -> dict[str, 
     return telling(hostvars, groups, {row["host"] for row in rows} - deployed)
 
 
-def lock_hosts(hostvars: Any, groups: Mapping[str, list[str]], variable: str) -> list[str] | str:
+def lock_hosts(hostvars: Any, groups: Mapping[str, list[str]], variable: str) -> list[str]:
     """Return the hosts that hold the lock, among the hosts that have the variable set.
 
     Ensemble members are preferred, because there are few. If no member has the variable set, all of these hosts hold the lock.
     """
     there = [host for host in groups.get("aurora_cluster", []) if raw(hostvars, host).get(variable)]
     few = {host for component in ENSEMBLES for host in groups.get(component, [])}
-    return [host for host in there if host in few] or there or "all:!all"
+    return [host for host in there if host in few] or there
 
 
-def list_acl_hosts(hostvars: Any, groups: Mapping[str, list[str]]) -> list[str] | str:
-    """The filter _acl_hosts: return one secured ZooKeeper server that served when this command looked at it."""
+def list_acl_hosts(hostvars: Any, groups: Mapping[str, list[str]]) -> list[str]:
+    """Return one secured ZooKeeper server that served when this command looked at it."""
     for host in groups.get("zookeeper", []):
         seen = find_look(raw(hostvars, host), "zookeeper")
         if is_healthy(seen) and (seen["settings"] or {}).get("security") and not is_silent(raw(hostvars, host)):
             return [host]
-    return "all:!all"
+    return []
 
 
 def silent_daemons(members: Mapping[str, Mapping[str, Mapping[str, Any]]]) -> list[dict[str, str]]:
@@ -171,28 +169,28 @@ def silent_daemons(members: Mapping[str, Mapping[str, Mapping[str, Any]]]) -> li
     ]
 
 
-def hosts_needing_exporter(hostvars: Any) -> list[str] | str:
+def hosts_needing_exporter(hostvars: Any, groups: Mapping[str, list[str]]) -> list[str]:
     """Return the machines that are new in the plan, or whose node exporter does not listen."""
+    if not groups.get("cluster_monitoring"):
+        return []
     plan: Mapping[str, Any] = next((raw(hostvars, host)[PLAN] for host in hostvars if PLAN in raw(hostvars, host)), {})
     new = [row["host"] for row in plan.get("rows", []) if row["state"] == NEW]
-    return list(dict.fromkeys(new + plan.get("node_exporters", {}).get("missing", []))) or "all:!all"
+    return list(dict.fromkeys(new + plan.get("node_exporters", {}).get("missing", [])))
 
 
-def hosts_to_verify(hostvars: Any, groups: Mapping[str, list[str]], components: list[str]) -> list[str] | str:
+def hosts_to_verify(hostvars: Any, groups: Mapping[str, list[str]], components: list[str]) -> list[str]:
     """Return the machines whose units are checked at the end. A run without changes has seen the units when it made its plan."""
     if isinstance(hostvars, dict) and not hostvars:  # Ansible only lists the hosts or checks the syntax
-        return "all:!all"
+        return []
     machines = (raw(hostvars, host) for host in groups.get("aurora_cluster", []))
     # The playbook plan takes no lock even if there is something to do, and verify may follow it in the same command.
     if any(given.get("__aurora_cluster_locks") is False and not given.get(PLAN, {}).get("to_do") for given in machines):
         # No run installs an executor that the user provides.
         agents = groups.get("mesos_slave", [])
-        return [
-            host for host in agents if raw(hostvars, host).get("_common_machine", {}).get("missing_executor")
-        ] or "all:!all"
+        return [host for host in agents if raw(hostvars, host).get("_common_machine", {}).get("missing_executor")]
     everywhere = any(COMPONENTS[name].on_all_machines and groups.get(name) for name in components)
     hosts = [host for name in (COMPONENTS if everywhere else components) for host in groups.get(name, [])]
-    return list(dict.fromkeys(hosts)) or "all:!all"
+    return list(dict.fromkeys(hosts))
 
 
 def with_whole_values(hosts: str) -> str:

@@ -18,7 +18,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks im
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import machines
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.batches import split_batches
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import leads
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rollout import leads
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.unplanned import list_dangers
 
@@ -109,10 +109,10 @@ def refuse_unfinished_drains(plan: Mapping[str, Any], unfinished: list[str]) -> 
     return found
 
 
-def machine_turns(hostvars: Mapping[str, Any], turn: str) -> list[str] | str:
-    """Return the hosts of a play, in their order. Without hosts, return a pattern that matches nothing and causes no warning."""
+def machine_turns(hostvars: Mapping[str, Any], _groups: Mapping[str, list[str]], turn: str) -> list[str]:
+    """Return the hosts of a play, in their order."""
     plan: Mapping[str, Any] = next((hostvars[host][PLAN] for host in hostvars if PLAN in hostvars[host]), {"rows": {}})
-    return [host for host, row in plan["rows"].items() if row["turn"] == turn] or "all:!all"
+    return [host for host, row in plan["rows"].items() if row["turn"] == turn]
 
 
 def deadline(until: str, now: str) -> str:

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.other_machines import find_given
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import PLAN, plan_hosts
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import PLAN
 
 CHANGING = ["repair", "start", "restart", "install", "new"]
 
@@ -21,7 +21,7 @@ def select_rows(rows: Iterable[Mapping[str, Any]], **wanted: str | list[str]) ->
 
 def has_pending_changes(hostvars: Any) -> bool:
     """The filter _has_pending_changes: tell whether site.yml would change a component, a hosts file, a firewall or a node exporter."""
-    if not isinstance(plan_hosts(hostvars, states=CHANGING), str):  # a text is the pattern for no hosts
-        return True
     plan = find_given(hostvars, hostvars, PLAN, {})
+    if any(row["state"] in CHANGING for row in plan.get("rows", [])):
+        return True
     return bool(plan.get("hosts_files") or plan.get("firewalls") or plan.get("node_exporters", {}).get("missing"))

@@ -15,9 +15,9 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.run impo
 
 # The playbooks that read an option, where the beginning of its name does not say that.
 USERS = {
-    "backup_directory": ("backup_schedule", "_parts/save", "_parts/state"),
-    "backup_keep": ("backup_schedule", "_parts/save"),
-    "backup_pause_timeout": ("backup_schedule", "_parts/save"),
+    "backup_directory": ("backup_schedule", "plays/take_backup", "plays/gather_status"),
+    "backup_keep": ("backup_schedule", "plays/take_backup"),
+    "backup_pause_timeout": ("backup_schedule", "plays/take_backup"),
     "backup_schedule": ("backup_schedule",),
     "import_timeout": ("import_jobs", "replace_scheduler"),
     "machines": ("drain", "undrain", "remove"),

@@ -56,14 +56,14 @@ def describe_unread_variables(wanted: Set[str]) -> Iterator[str]:
 
 
 def describe_partly_read_variables(wanted: Set[str]) -> Iterator[str]:
-    """Yield a problem for each such file beside the collection's own playbooks. The plays in _parts would not get its variables."""
+    """Yield a problem for each such file beside the collection's own playbooks. The shared plays would not get its variables."""
     for file, names in _find_variables(PLAYBOOKS, wanted):
         yield f"{file} sets {names} for only some plays of a run: keep group_vars and host_vars beside the inventory"
 
 
 def list_playbook_relative(hostvars: Any, host: str, wanted: Set[str]) -> list[str]:
     """Return the wanted variables of a host that depend on playbook_dir, if that is another directory in some plays of this run."""
-    if "_parts/look" not in list_running_playbooks():
+    if "plays/plan" not in list_running_playbooks():
         return []
     raw = {**read_raw_variables(hostvars, host), "playbook_dir": ""}
     return [name for name in raw if name in wanted and refers_to(raw, name, "playbook_dir")]

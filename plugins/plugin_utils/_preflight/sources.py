@@ -171,7 +171,7 @@ def wanted_version(variables, defaults, prefix):
 
 
 def release_problems(variables):
-    """Yield what else the inventory names as the scheduler. The package itself is looked at when it is downloaded (playbooks/_parts/release.yml)."""
+    """Yield what else the inventory names as the scheduler. The package itself is looked at when it is downloaded (playbooks/plays/download_scheduler.yml)."""
     others = [name for name in INSTEAD_OF_RELEASE if variables.get(name)]
     if variables.get("aurora_scheduler_install_method", "package") != "package":
         others.insert(0, "aurora_scheduler_install_method")

@@ -10,6 +10,6 @@ import gc
 def freeze_objects() -> None:
     """Keep each task's garbage collector from scanning the existing objects, because scanning would copy their memory.
 
-    Call it from a filter in a play's `hosts`, which the parent of the tasks evaluates.
+    Call it from a filter or a lookup in a play's `hosts`, which the parent of the tasks evaluates.
     """
     gc.freeze()

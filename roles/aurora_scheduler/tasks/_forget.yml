@@ -7,7 +7,7 @@
     - name: Move the replicated log aside
       ansible.builtin.include_role:
         name: aurora.cluster._common
-        tasks_from: _put_aside
+        tasks_from: state/move_aside
       vars:
         _common_directory_with_state: "{{ aurora_scheduler_log_file_path }}"
 

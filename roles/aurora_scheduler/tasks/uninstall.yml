@@ -2,7 +2,7 @@
 - name: Uninstall the Aurora scheduler
   ansible.builtin.import_role:
     name: aurora.cluster._common
-    tasks_from: uninstall
+    tasks_from: daemon/uninstall
   vars:
     _common_about: "{{ __aurora_scheduler_about }}"
 

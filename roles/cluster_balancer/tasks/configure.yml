@@ -2,7 +2,7 @@
 - name: Check the controller's secrets
   ansible.builtin.include_role:
     name: aurora.cluster._common
-    tasks_from: check_secrets
+    tasks_from: security/check_secrets
   when: _common_witnesses is undefined
 
 - name: Create the user of the load balancer
@@ -33,6 +33,6 @@
 - name: Configure the load balancer
   ansible.builtin.import_role:
     name: aurora.cluster._common
-    tasks_from: configure
+    tasks_from: daemon/configure
   vars:
     _common_about: "{{ __cluster_balancer_about }}"

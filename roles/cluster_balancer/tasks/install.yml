@@ -9,7 +9,7 @@
 - name: Install HAProxy
   ansible.builtin.import_role:
     name: aurora.cluster._common
-    tasks_from: install
+    tasks_from: install/main
   vars:
     _common_component: cluster_balancer
 

@@ -2,7 +2,7 @@
 - name: Uninstall the load balancer
   ansible.builtin.import_role:
     name: aurora.cluster._common
-    tasks_from: uninstall
+    tasks_from: daemon/uninstall
   vars:
     _common_about: "{{ __cluster_balancer_about }}"
 

@@ -8,6 +8,6 @@
 - name: Configure monitoring
   ansible.builtin.import_role:
     name: aurora.cluster._common
-    tasks_from: configure
+    tasks_from: daemon/configure
   vars:
     _common_about: "{{ __cluster_monitoring_about }}"

@@ -9,7 +9,7 @@
 - name: Install Prometheus
   ansible.builtin.import_role:
     name: aurora.cluster._common
-    tasks_from: install
+    tasks_from: install/main
   vars:
     _common_component: cluster_monitoring
     _common_package_dependencies: "{{ __cluster_monitoring_dependencies }}"

@@ -2,7 +2,7 @@
 - name: Uninstall monitoring
   ansible.builtin.import_role:
     name: aurora.cluster._common
-    tasks_from: uninstall
+    tasks_from: daemon/uninstall
   vars:
     _common_about: "{{ __cluster_monitoring_about }}"
 

@@ -2,7 +2,7 @@
 - name: Install the Aurora clients
   ansible.builtin.import_role:
     name: aurora.cluster._common
-    tasks_from: install
+    tasks_from: install/main
   vars:
     _common_component: devtools
     _common_former_archive: "{{ devtools_archive_directory }}"

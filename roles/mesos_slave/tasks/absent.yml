@@ -5,6 +5,6 @@
 - name: Stop and disable the Mesos agent and the Thermos observer
   ansible.builtin.import_role:
     name: aurora.cluster._common
-    tasks_from: retire
+    tasks_from: daemon/retire
   vars:
     _common_about: "{{ __mesos_slave_about }}"

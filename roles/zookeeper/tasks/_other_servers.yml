@@ -3,7 +3,7 @@
 - name: Gather facts about the machine
   ansible.builtin.include_role:
     name: aurora.cluster._common
-    tasks_from: machine
+    tasks_from: daemon/machine_facts
   when: _common_machine is undefined
 
 - name: Check whether the other servers have data

@@ -1,5 +1,5 @@
 ---
-# Ends a turn, and also runs after a plan without work. So no task here may start the daemon.
+# Ends _deploy.yml, and also runs after a plan without work. So no task here may start the daemon.
 - name: Check the health of the ZooKeeper server
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/health.yml"
 

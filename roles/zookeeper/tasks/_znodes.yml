@@ -2,7 +2,7 @@
 - name: Protect the Mesos and Aurora znodes with ACLs
   ansible.builtin.import_role:
     name: aurora.cluster._common
-    tasks_from: znodes
+    tasks_from: security/znodes
   vars:
     _common_znodes_administrator: true
     _common_znodes:

@@ -2,6 +2,6 @@
 - name: Remove the ZooKeeper server from the ensemble
   ansible.builtin.import_role:
     name: aurora.cluster._common
-    tasks_from: leave
+    tasks_from: daemon/leave
   vars:
     _common_about: "{{ __zookeeper_about }}"

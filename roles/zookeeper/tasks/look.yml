@@ -2,6 +2,6 @@
 - name: Gather facts about the ZooKeeper server
   ansible.builtin.import_role:
     name: aurora.cluster._common
-    tasks_from: look
+    tasks_from: daemon/facts
   vars:
     _common_about: "{{ __zookeeper_about }}"

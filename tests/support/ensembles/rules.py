@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from functools import lru_cache
 
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import orders, ways_out
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import member_steps, ways_out
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.steps import Step
 
 from ensembles.runs import OUTSIDER, advise, list_groups, run, serve
@@ -135,7 +135,9 @@ def check_run(world, verb, named):
     yield from check_doubt(world, verb, named, done)
     yield from check_source(world, done)
     if world.leader and not all(step.leader for step in done.way):
-        is_told = orders.describe_pauses(done.rows, list_groups(world)) or (verb == "update" and len(world.members) < 3)
+        is_told = member_steps.describe_pauses(done.rows, list_groups(world)) or (
+            verb == "update" and len(world.members) < 3
+        )
         is_told = is_told or any(row.turn == "still" for row in done.rows)
         if not done.way[-1].leader or not (is_told or stops_all_on_request(verb)):
             yield "2: ends a quorum"

@@ -12,7 +12,7 @@ ROOT = Path(__file__).parents[3]
 
 
 def test_a_directory_and_a_command_may_have_signs_of_systemd():
-    text = (ROOT / "playbooks/_parts/templates/backup.service.j2").read_text(encoding="utf-8")
+    text = (ROOT / "playbooks/plays/templates/backup.service.j2").read_text(encoding="utf-8")
     given = {"__user": "ann", "__directory": "/srv/100% safe", "__command": ["run", "a%b", "$HOME"]}
     given["__environment"] = ["CLUSTER=50%"]
     made = Templar(loader=DataLoader(), variables={**given, "groups": {}, "hostvars": {}}).template(

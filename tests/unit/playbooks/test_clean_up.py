@@ -27,8 +27,8 @@ def tasks(content: object) -> Iterator[dict]:
 @pytest.mark.parametrize(
     ("file", "name", "variable"),
     [
-        ("playbooks/_parts/save.yml", "Remove any incomplete backup", "__part"),
-        ("roles/_common/tasks/hand_over.yml", "Remove the state from the controller", "_common_place_for_state"),
+        ("playbooks/plays/take_backup.yml", "Remove any incomplete backup", "__part"),
+        ("roles/_common/tasks/state/copy.yml", "Remove the state from the controller", "_common_place_for_state"),
     ],
 )
 def test_it_goes_without_room_for_a_module(tmp_path, file, name, variable):

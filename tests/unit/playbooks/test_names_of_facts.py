@@ -60,7 +60,7 @@ def test_no_variable_of_another_role_steers_a_playbook():
 
 @pytest.fixture(scope="module")
 def files():
-    paths = [*PLAYBOOKS, *(Path(__file__).parents[3] / "roles").glob("*/tasks/*.yml")]
+    paths = [*PLAYBOOKS, *(Path(__file__).parents[3] / "roles").glob("*/tasks/**/*.yml")]
     return [yaml.load(path.read_text(encoding="utf-8"), yaml.CSafeLoader) for path in paths]
 
 

@@ -160,7 +160,7 @@ def test_a_new_member_is_made_known_whichever_component_a_tag_names():
 def test_nothing_is_planned_without_a_machine(tmp_path):
     """Machines look by themselves; one that cannot must end the run for all."""
     there = "{ansible_connection: local, ansible_python_interpreter: /no/python}"
-    result = play(tmp_path, "_parts/look", groups=f"{{zookeeper: {{hosts: {{here: , there: {there}}}}}}}")
+    result = play(tmp_path, "plays/plan", groups=f"{{zookeeper: {{hosts: {{here: , there: {there}}}}}}}")
     said = " ".join(result.stdout.split())
     assert result.returncode == 2
     assert "Could not inspect there; see the error above." in said
@@ -173,7 +173,7 @@ def test_components_of_a_fact_may_be_on_other_machines(tmp_path):
     """Such a fact does not exist when Ansible chooses the play's machines (secure.yml)."""
     set_fact = {"hosts": "all", "gather_facts": False, "tasks": [{"ansible.builtin.set_fact": {"found": ["devtools"]}}]}
     look = {
-        "ansible.builtin.import_playbook": str(ROOT / "playbooks/_parts/look.yml"),
+        "ansible.builtin.import_playbook": str(ROOT / "playbooks/plays/plan.yml"),
         "vars": {"_run_components": "{{ found }}"},
     }
     (tmp_path / "look.yml").write_text(json.dumps([set_fact, look]))
@@ -192,7 +192,7 @@ def test_a_machine_whose_python_ansible_finds_is_looked_at(tmp_path, monkeypatch
     """Ansible then puts a fact of its own beside those of the module."""
     # Without pyenv's links, which are there for Pythons that are not in use.
     monkeypatch.setenv("PATH", f"{Path(sys.executable).parent}:/usr/sbin:/usr/bin:/sbin:/bin")
-    result = play(tmp_path, "_parts/look", groups="{zookeeper: {hosts: {here: }}}", host="{ansible_connection: local}")
+    result = play(tmp_path, "plays/plan", groups="{zookeeper: {hosts: {here: }}}", host="{ansible_connection: local}")
     assert result.returncode == 0, result.stdout
     assert "zookeeper" in result.stdout
 
@@ -331,7 +331,7 @@ def tasks(value: object) -> list[dict]:
 
 
 @pytest.mark.parametrize(
-    "path", sorted([*ROOT.glob("playbooks/**/*.yml"), *ROOT.glob("roles/*/tasks/*.yml")]), ids=lambda path: path.stem
+    "path", sorted([*ROOT.glob("playbooks/**/*.yml"), *ROOT.glob("roles/*/tasks/**/*.yml")]), ids=lambda path: path.stem
 )
 def test_what_is_included_in_a_loop_can_have_loops_of_its_own(path):
     """Ansible warns of unexpected behaviour where both loop over `item`."""
@@ -348,7 +348,7 @@ def test_tables_can_be_read_in_each_form_of_output(tmp_path, monkeypatch, form):
     rows = ["COMPONENT  MACHINE  WHY", "zookeeper  one      changed: zoo.cfg", f"{'x' * 200}  two  y"]
     shown = [
         task
-        for playbook in ("_parts/look", "status")
+        for playbook in ("plays/plan", "status")
         for task in tasks(yaml.safe_load((ROOT / "playbooks" / f"{playbook}.yml").read_text()))
         if task.get("name") in ("Show the plan", "Show the status table")
     ]
@@ -369,7 +369,7 @@ def test_tables_can_be_read_in_each_form_of_output(tmp_path, monkeypatch, form):
 @pytest.mark.parametrize(
     ("playbook", "title", "variable"),
     [
-        ("_parts/save", "Create the backup directory", "__part"),
+        ("plays/take_backup", "Create the backup directory", "__part"),
         ("collect", "Create a directory for the machines' reports", "__aurora_cluster_report"),
     ],
 )
@@ -452,7 +452,7 @@ def test_an_audit_needs_no_zookeeper(tmp_path):
 
 def test_the_lock_is_given_back_once_a_run_has_failed_for_all():
     """No machine is in the play any more then, and the last thing that was told was an error about that."""
-    second = yaml.safe_load((ROOT / "playbooks/_parts/tasks/release_lock.yml").read_text())[1]
+    second = yaml.safe_load((ROOT / "playbooks/plays/tasks/release_lock.yml").read_text())[1]
     known = {
         "groups": {"aurora_cluster": ["a", "b"]},
         "ansible_play_hosts_all": ["b", "c"],

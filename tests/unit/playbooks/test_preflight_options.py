@@ -88,7 +88,7 @@ def test_variables_beside_a_user_s_playbook_are_named_unless_the_inventory_is_th
 
 
 def test_variables_beside_the_collection_s_playbooks_are_refused(checked, tmp_path, monkeypatch):
-    """The plays in _parts would deploy without them."""
+    """The shared plays would deploy without them."""
     monkeypatch.setattr(
         "ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.run.PLAYBOOKS", tmp_path / "playbooks"
     )
@@ -99,7 +99,7 @@ def test_variables_beside_the_collection_s_playbooks_are_refused(checked, tmp_pa
 
 
 def test_only_our_variables_must_not_depend_on_playbook_dir(checked):
-    """The plays in _parts would use another directory, such as one with new secrets."""
+    """The shared plays would use another directory, such as one with new secrets."""
     theirs = {"top": "{{ playbook_dir }}/..", "nginx_root": "{{ top }}/www"}
     assert checked(set_on_agents(**theirs), playbook="aurora.cluster.site").problems == []
     change = set_on_agents(**theirs, mesos_slave_work_dir="{{ top | realpath }}/work")
@@ -118,13 +118,13 @@ def test_the_imports_of_a_user_s_playbook_count(checked, tmp_path):
 @pytest.mark.parametrize("option", OPTIONS)
 def test_each_playbook_that_reads_an_option_is_known_to_use_it(option):
     files = {
-        path: path.relative_to(PLAYBOOKS) for pattern in ("*.yml", "_parts/*.yml") for path in PLAYBOOKS.glob(pattern)
+        path: path.relative_to(PLAYBOOKS) for pattern in ("*.yml", "plays/*.yml") for path in PLAYBOOKS.glob(pattern)
     }
     readers = {
         str(name.with_suffix("")) for path, name in files.items() if f"'{option}'" in path.read_text(encoding="utf-8")
     }
     assert list_users(option)
-    assert readers - {"_parts/look"} <= {*list_users(option)}  # it reads resize_gone only in a resize
+    assert readers - {"plays/plan"} <= {*list_users(option)}  # it reads resize_gone only in a resize
 
 
 def list_imports(name: str) -> set[str]:
@@ -139,7 +139,7 @@ def test_every_playbook_checks_the_options(path):
     if path.stem in ("hosts", "hosts_controller", "verify"):  # site imports them after preflight
         assert not re.search(rf"['\"]({'|'.join(OPTIONS)})['\"]", path.read_text(encoding="utf-8"))
     else:
-        assert imports & {"_parts/options.yml", "_parts/inventory.yml", "preflight.yml", "_parts/former.yml"}
+        assert imports & {"plays/check_options.yml", "plays/require_hosts.yml", "preflight.yml", "plays/former.yml"}
 
 
 @pytest.fixture

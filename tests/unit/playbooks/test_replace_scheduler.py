@@ -48,9 +48,7 @@ def plan(directory: Path, port: int, config: dict, *arguments: str) -> subproces
     [play] = [play for play in plays if play["name"] == "Save the jobs and plan the migration"]
     play["become"] = False
     play["vars"]["__saved"] = str(directory / "saved")
-    text = yaml.safe_dump([look, play]).replace(
-        " _parts/tasks/refuse.yml", f" {ROOT}/playbooks/_parts/tasks/refuse.yml"
-    )
+    text = yaml.safe_dump([look, play]).replace(" plays/tasks/refuse.yml", f" {ROOT}/playbooks/plays/tasks/refuse.yml")
     (directory / "play.yml").write_text(text)
     here = {
         "ansible_connection": "local",

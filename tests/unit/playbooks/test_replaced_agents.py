@@ -61,7 +61,7 @@ def test_only_agents_that_are_replaced_are_removed(tmp_path, port):
     """An agent that only needs longer keeps its tasks."""
     host = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable, "mesos_master_port": port}
     (tmp_path / "inventory.json").write_text(json.dumps({"mesos_master": {"hosts": {"127.0.0.1": host}}}))
-    tasks = yaml.safe_load((ROOT / "playbooks/_parts/tasks/replaced_agents.yml").read_text())
+    tasks = yaml.safe_load((ROOT / "playbooks/plays/tasks/replaced_agents.yml").read_text())
     [restart] = [task for task in tasks[-1]["block"] if "ansible.builtin.include_role" in task]
     assert restart.pop("ansible.builtin.include_role")["tasks_from"] == "restart"
     restart["ansible.builtin.debug"] = {"msg": "it restarts"}

@@ -66,7 +66,7 @@ def test_a_restore_ends_with_what_there_is(tmp_path, ports):
     host |= {"zookeeper_client_port": ports[0], "aurora_scheduler_http_port": ports[1]}
     groups = {name: {"hosts": {"127.0.0.1": host}} for name in ("zookeeper", "aurora_scheduler")}
     (tmp_path / "inventory.json").write_text(json.dumps({"aurora_cluster": {"children": groups}}))
-    tasks = {"ansible.builtin.include_tasks": str(ROOT / "playbooks/_parts/tasks/restored.yml")}
+    tasks = {"ansible.builtin.include_tasks": str(ROOT / "playbooks/plays/tasks/restored.yml")}
     play = {
         "hosts": "aurora_cluster",
         "gather_facts": False,
@@ -85,7 +85,7 @@ def test_a_restore_ends_with_what_there_is(tmp_path, ports):
 @pytest.mark.parametrize(("waiting", "status"), [(["web 0 (PENDING)", "web 1 (PENDING)"], 2), (["web 0 (PENDING)"], 0)])
 def test_a_restore_after_which_no_task_runs_is_a_failure(tmp_path, waiting, status):
     """On new machines it ended well, and nobody ran."""
-    tasks = yaml.safe_load((ROOT / "playbooks/_parts/tasks/restored.yml").read_text())
+    tasks = yaml.safe_load((ROOT / "playbooks/plays/tasks/restored.yml").read_text())
     given = {"__got_tasks": {"tasks": 2, "waiting": waiting, "waited": 660.2}}
     play = {"hosts": "localhost", "gather_facts": False, "vars": given}
     play["tasks"] = [task for task in tasks if "ansible.builtin.fail" in task]

@@ -55,7 +55,7 @@ def test_only_the_missing_examples_are_copied(home):
 
 def test_the_first_login_is_written_without_a_warning(home):
     secured = {"_common_secured": True, "_common_login": True, "_common_secrets": {"operator": "hush"}}
-    task = {"ansible.builtin.include_role": {"name": "aurora.cluster._common", "tasks_from": "netrc"}}
+    task = {"ansible.builtin.include_role": {"name": "aurora.cluster._common", "tasks_from": "security/netrc"}}
     said = play(home, [{**task, "vars": secured}], "--diff")
     assert "WARNING" not in said
     assert "hush" not in said
@@ -69,7 +69,7 @@ def test_no_callback_sees_the_login(home, monkeypatch):
     monkeypatch.setenv("ANSIBLE_DISPLAY_ARGS_TO_STDOUT", "true")
     monkeypatch.setenv("ANSIBLE_DISPLAY_SKIPPED_HOSTS", "false")  # the title then has the templated arguments
     secured = {"_common_secured": True, "_common_login": True, "_common_secrets": {"operator": "hush"}}
-    task = {"ansible.builtin.include_role": {"name": "aurora.cluster._common", "tasks_from": "netrc"}}
+    task = {"ansible.builtin.include_role": {"name": "aurora.cluster._common", "tasks_from": "security/netrc"}}
     said = play(home, [{**task, "vars": secured}], callback="default")
     assert "netrc=" in said
     assert base64.b64encode((home / ".netrc").read_bytes()).decode()[:40] not in said

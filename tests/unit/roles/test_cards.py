@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, DAEMONS, SERVICES
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, DAEMONS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import read_role_files
 
 ROOT = Path(__file__).parents[3]
@@ -34,21 +34,29 @@ def test_the_plan_can_see_whether_a_daemon_is_deployed(component):
 @pytest.mark.parametrize("component", DAEMONS)
 def test_operations_reach_every_daemon(component):
     """Otherwise `restart` and `upgrade` would plan a change, skip it, and report success."""
-    played = {"agents.yml": ["mesos_slave"], "services.yml": SERVICES}
-    reached = [
-        name
-        for play in load("playbooks/_parts/in_order.yml")
-        for name in played.get(play["ansible.builtin.import_playbook"], [play.get("vars", {}).get("_run_component")])
-    ]
-    assert component in reached, "give its card a health page, or import its own play in _parts/in_order.yml"
+    imports = [play["ansible.builtin.import_playbook"] for play in load("playbooks/plays/deploy_daemons.yml")]
+    reached = [role for file in imports for play in load(f"playbooks/plays/{file}") for role in play["roles"]]
+    assert f"aurora.cluster.{component}" in reached, "import a play with its role in plays/deploy_daemons.yml"
 
 
-@pytest.mark.parametrize("component", [name for name in COMPONENTS if name not in SERVICES])
+@pytest.mark.parametrize("component", COMPONENTS)
 def test_a_components_tag_also_writes_hosts_files_and_installs(component):
-    tagged = [
-        play["ansible.builtin.import_playbook"]
-        for play in load("playbooks/site.yml")
-        if component in play.get("tags", [])
-    ]
-    assert tagged[:2] == ["hosts.yml", "_parts/programs.yml"]
+    tagged = [play for play in load("playbooks/site.yml") if component in play.get("tags", [])]
+    assert [play.get("ansible.builtin.import_playbook") for play in tagged[:2]] == ["hosts.yml", "plays/install.yml"]
     assert len(tagged) > 2, "site.yml has no play with this tag"
+
+
+def list_plays(component, pattern):
+    plays = [play for path in sorted(ROOT.glob(pattern)) for play in load(path)]
+    hosts = f"{{{{ query('aurora.cluster.plan', '{component}') }}}}"
+    return [{key: play[key] for key in play if key != "tags"} for play in plays if play.get("hosts") == hosts]
+
+
+@pytest.mark.parametrize("component", COMPONENTS)
+def test_all_playbooks_apply_a_role_with_the_same_play(component):
+    """site.yml and the component's playbook spell the play out, and the operations import it."""
+    [shared] = list_plays(component, "playbooks/plays/*.yml")
+    assert shared["roles"] == [f"aurora.cluster.{component}"]
+    assert not {"pre_tasks", "tasks", "post_tasks"} & shared.keys()
+    copies = {"cluster_balancer": 1, "cluster_monitoring": 0}.get(component, 2)
+    assert list_plays(component, "playbooks/*.yml") == [shared] * copies

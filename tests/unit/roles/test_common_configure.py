@@ -38,7 +38,7 @@ def shown(tmp_path):
             **more,
         }
         about = {"component": "mesos_master", "title": "the test", "daemons": [daemon]}
-        role = {"name": "aurora.cluster._common", "tasks_from": "configure"}
+        role = {"name": "aurora.cluster._common", "tasks_from": "daemon/configure"}
         python = {"ansible_python_interpreter": sys.executable}
         play = {"hosts": "localhost", "gather_facts": False, "vars": {**python, "_common_about": about}}
         play["tasks"] = [{"name": "Write settings", "ansible.builtin.import_role": role}]

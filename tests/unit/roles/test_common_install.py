@@ -71,7 +71,7 @@ def install(tmp_path, query: str, apt: str, source: dict, *before: dict, compone
         "download_directory": str(tmp_path / "downloads"),
         "fetch_only": True,
     }
-    role = {"name": "aurora.cluster._common", "tasks_from": "install"}
+    role = {"name": "aurora.cluster._common", "tasks_from": "install/main"}
     variables = {f"_common_{name}": value for name, value in given.items()}
     play = {
         "hosts": "localhost",

@@ -31,7 +31,7 @@ def fail_service(tmp_path, state, restart, **daemon):
         (tmp_path / name).write_text(text)
         (tmp_path / name).chmod(0o755)
     about = {"component": "mesos_slave", "title": "the test", "daemons": [{"unit": "x.service", **daemon}]}
-    role = {"name": "aurora.cluster._common", "tasks_from": "service"}
+    role = {"name": "aurora.cluster._common", "tasks_from": "daemon/service"}
     play = {"hosts": "localhost", "gather_facts": False, "tasks": [{"ansible.builtin.import_role": role}]}
     play["vars"] = {"ansible_python_interpreter": sys.executable, "_common_about": about, "_common_restart": restart}
     (tmp_path / "play.yml").write_text(json.dumps([play]))

@@ -20,7 +20,7 @@ ROOT = Path(__file__).parents[3]
 
 def take_over(saved: Path, data: Path) -> int:
     seen = {"aurora_cluster_zookeeper": {"directories": [str(data)]}, "cacheable": True}
-    role = {"name": "aurora.cluster._common", "tasks_from": "take_over"}
+    role = {"name": "aurora.cluster._common", "tasks_from": "state/restore"}
     play = {
         "hosts": "localhost",
         "gather_facts": False,

@@ -207,9 +207,9 @@ def test_make_destroys_in_the_cloud_that_the_inventory_names(cloud):
 @pytest.mark.ansible
 def test_a_cluster_of_the_same_name_in_another_zone_is_left_out_or_refused(play, double, tmp_path):
     double.add_instance("zk", zone="de-fra-1", labels={"aurora_cluster": "aurora", "aurora_role": "zookeeper"})
-    done = play("playbooks/_parts/options.yml", instances_exoscale_zones=["ch-gva-2"])
+    done = play("playbooks/plays/check_options.yml", instances_exoscale_zones=["ch-gva-2"])
     assert done.returncode == 0, said(done)
     shutil.copy(ROOT / "tests/released/0.2.0/inventory/exoscale/exoscale.yml", tmp_path / "inventory")
-    done = play("playbooks/_parts/options.yml", instances_exoscale_zones=["ch-gva-2"])
+    done = play("playbooks/plays/check_options.yml", instances_exoscale_zones=["ch-gva-2"])
     assert done.returncode == 2
     assert "outside of instances_exoscale_zones (zk in de-fra-1)" in said(done)

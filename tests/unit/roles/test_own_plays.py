@@ -154,7 +154,7 @@ def list_loops(tasks):
 
 def test_no_loop_of_a_machine_s_role_hides_the_user_s_item():
     files = [
-        file for file in ROOT.glob("roles/*/tasks/*.yml") if not file.parts[-3].startswith(("instances_", "build"))
+        file for file in ROOT.glob("roles/*/tasks/**/*.yml") if not file.parts[-3].startswith(("instances_", "build"))
     ]
     loops = [task for file in files for task in list_loops(yaml.safe_load(file.read_text(encoding="utf-8")))]
     assert loops

@@ -115,7 +115,7 @@ def names_of(tasks) -> set[str]:
 @pytest.mark.parametrize("role", ROLES)
 def test_every_name_in_a_role_starts_with_the_role_s(role):
     names = set(defaults_of(role)) | set(read_role_files(role, "vars"))
-    for file in (ROLES_DIR / role / "tasks").glob("*.yml"):
+    for file in (ROLES_DIR / role / "tasks").rglob("*.yml"):
         names |= names_of(yaml.safe_load(file.read_text(encoding="utf-8")) or [])
     assert sorted(name for name in names if not name.startswith((f"{role}_", f"__{role}_"))) == []
 
@@ -145,12 +145,18 @@ def test_every_variable_that_is_read_is_documented(role):
 
 def test_readme_names_every_entry_point_that_has_no_spec():
     readme = (ROLES_DIR / "_common/README.md").read_text(encoding="utf-8")
-    files = {path.stem for path in (ROLES_DIR / "_common/tasks").glob("[!_]*.yml")}
-    assert files == set(re.findall(r"^\| `(\w+)`", readme, re.MULTILINE))
+    callers = [*ROLES_DIR.glob("*/tasks/**/*.yml"), *ROLES_DIR.parent.glob("playbooks/**/*.yml")]
+    text = "".join(path.read_text(encoding="utf-8") for path in callers)
+    called = set(re.findall(r"aurora\.cluster\._common\s+tasks_from: (\S+)", text))
+    assert called == set(re.findall(r"^\| `(\w+/\w+)`", readme, re.MULTILINE))
+    assert [name for name in called if not (ROLES_DIR / f"_common/tasks/{name}.yml").is_file()] == []
 
 
 def test_every_internal_task_file_is_used():
-    tasks = list(ROLES_DIR.glob("*/tasks/*.yml"))
+    tasks = list(ROLES_DIR.glob("*/tasks/**/*.yml"))
     text = "".join(path.read_text(encoding="utf-8") for path in [*tasks, *ROLES_DIR.parent.glob("playbooks/**/*.yml")])
     internal = [path for path in tasks if path.name.startswith("_")]
-    assert [path for path in internal if path.name not in text and f"tasks_from: {path.stem}\n" not in text] == []
+    internal += ROLES_DIR.glob("_common/tasks/*/*.yml")
+    names = {path: path.relative_to(ROLES_DIR).with_suffix("").as_posix().partition("/tasks/")[2] for path in internal}
+    used = r"{0}\.yml|tasks_from: {0}\n|'(\S+/)?{1}(\.yml)?'"  # the last is a part of a computed name
+    assert [path for path, name in names.items() if not re.search(used.format(name, path.stem), text)] == []

@@ -183,7 +183,7 @@ LOGIN = "https://ann:s%40cret@apt.example.org/mesos/"
 
 def test_a_login_to_a_repository_is_for_root_alone():
     """Everybody can read apt's sources and the output of a run, and the address stood in both."""
-    [source] = yaml.safe_load((ROLES / "_common/tasks/_package_source.yml").read_text())
+    [source] = yaml.safe_load((ROLES / "_common/tasks/install/package_source.yml").read_text())
     _seen, block, *_others = source["block"]
     given = {name: trust_as_template(text) for name, text in block["vars"].items()}
     given["_common_package_source"] = {"url": LOGIN}
@@ -203,7 +203,7 @@ def test_a_login_to_a_repository_is_for_root_alone():
 
 @pytest.mark.parametrize(("text", "written"), [(None, True), ("X-Repolib-Name: a\n", True), ("Types: deb\n", False)])
 def test_the_users_own_entry_for_a_repository_is_not_overwritten(text, written):
-    [source] = yaml.safe_load((ROLES / "_common/tasks/_package_source.yml").read_text())
+    [source] = yaml.safe_load((ROLES / "_common/tasks/install/package_source.yml").read_text())
     [task] = [task for task in source["block"][1]["block"] if task["name"] == "Add the repository"]
     read = {} if text is None else {"content": base64.b64encode(text.encode()).decode()}
     templar = Templar(DataLoader(), variables={"_common_source_file": read})
@@ -211,7 +211,7 @@ def test_the_users_own_entry_for_a_repository_is_not_overwritten(text, written):
 
 
 def test_a_login_to_a_download_is_not_shown():
-    download = yaml.safe_load((ROLES / "_common/tasks/_fetch.yml").read_text())[1]
+    download = yaml.safe_load((ROLES / "_common/tasks/install/fetch.yml").read_text())[1]
     templar = Templar(DataLoader(), variables={"_common_fetched": f"{LOGIN}mesos.tar"})
     asked = {
         name: templar.template(trust_as_template(download["ansible.builtin.get_url"][name]))

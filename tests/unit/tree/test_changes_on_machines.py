@@ -35,7 +35,7 @@ CALLS = re.compile(
 TEMPORARY = "a temporary directory that the run has created"
 NAMED = "the path is named after aurora-cluster"
 STATE = "the state of a deployed daemon, which the user has asked to change"
-ARCHIVE = "an archive's own directory; _archive.yml refuses a path of the user's"
+ARCHIVE = "an archive's own directory; archive.yml refuses a path of the user's"
 # File -> the number of its tasks that overwrite or remove by themselves, and why that is safe.
 TASKS = {
     "playbooks/collect.yml": (1, TEMPORARY),
@@ -44,26 +44,26 @@ TASKS = {
     "playbooks/replace_scheduler.yml": (3, NAMED),
     "playbooks/rotate.yml": (1, NAMED),
     "playbooks/secure.yml": (2, NAMED),
-    "playbooks/_parts/tasks/admit_to_routes.yml": (
+    "playbooks/plays/tasks/admit_to_routes.yml": (
         1,
         "adds a line only beside the lines that our template has written",
     ),
-    "playbooks/_parts/tasks/allow_in_firewall.yml": (1, NAMED),
-    "playbooks/_parts/tasks/drill.yml": (2, NAMED),
-    "roles/_common/tasks/_archive_link.yml": (2, ARCHIVE),
-    "roles/_common/tasks/_fetch.yml": (2, "the download directory"),
-    "roles/_common/tasks/_package_source.yml": (
+    "playbooks/plays/tasks/allow_in_firewall.yml": (1, NAMED),
+    "playbooks/plays/tasks/drill.yml": (2, NAMED),
+    "roles/_common/tasks/install/archive_link.yml": (2, ARCHIVE),
+    "roles/_common/tasks/install/fetch.yml": (2, "the download directory"),
+    "roles/_common/tasks/install/package_source.yml": (
         6,
         "the package directory, and files named after the inventory's repository",
     ),
-    "roles/_common/tasks/_put_aside.yml": (1, STATE),
-    "roles/_common/tasks/_unpack.yml": (2, ARCHIVE),
-    "roles/_common/tasks/credentials.yml": (1, NAMED),
-    "roles/_common/tasks/embedded_packages.yml": (2, TEMPORARY),
-    "roles/_common/tasks/leave.yml": (1, "the mask takes the place of the unit that the role has just removed"),
-    "roles/_common/tasks/save.yml": (2, NAMED),
-    "roles/_common/tasks/take_over.yml": (2, STATE),
-    "roles/_common/tasks/uninstall.yml": (1, "only if the fact ownership says that the component was deployed"),
+    "roles/_common/tasks/state/move_aside.yml": (1, STATE),
+    "roles/_common/tasks/install/unpack.yml": (2, ARCHIVE),
+    "roles/_common/tasks/security/credentials.yml": (1, NAMED),
+    "roles/_common/tasks/install/embedded_packages.yml": (2, TEMPORARY),
+    "roles/_common/tasks/daemon/leave.yml": (1, "the mask takes the place of the unit that the role has just removed"),
+    "roles/_common/tasks/state/save.yml": (2, NAMED),
+    "roles/_common/tasks/state/restore.yml": (2, STATE),
+    "roles/_common/tasks/daemon/uninstall.yml": (1, "only if the fact ownership says that the component was deployed"),
     "roles/aurora_scheduler/tasks/uninstall.yml": (
         2,
         f"only if the fact ownership says that the component was deployed; {NAMED}",
@@ -155,7 +155,7 @@ def needs_sbin(task: dict) -> bool:
 
 
 def list_machine_tasks() -> Iterator[tuple[str, dict]]:
-    for path in sorted([*ROOT.glob("playbooks/**/*.yml"), *ROOT.glob("roles/*/tasks/*.yml")]):
+    for path in sorted([*ROOT.glob("playbooks/**/*.yml"), *ROOT.glob("roles/*/tasks/**/*.yml")]):
         name = str(path.relative_to(ROOT))
         if not name.startswith(("roles/instances_", "roles/build/")):  # they work on the controller
             yield from ((name, task) for task in list_tasks(yaml.safe_load(path.read_text())))

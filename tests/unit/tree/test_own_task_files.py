@@ -8,7 +8,7 @@ from pathlib import Path
 
 ROLES = Path(__file__).parents[3] / "roles"
 LOADING = re.compile(r"(?:include|import)_tasks:(?:\s+file:)?\s+(.*)")
-LOADED = [(file, name) for file in ROLES.glob("*/tasks/*.yml") for name in LOADING.findall(file.read_text())]
+LOADED = [(file, name) for file in ROLES.glob("*/tasks/**/*.yml") for name in LOADING.findall(file.read_text())]
 
 
 def test_each_task_file_is_loaded_by_its_full_path():
@@ -21,7 +21,7 @@ def test_each_loaded_file_exists():
     missing = []
     for file, name in LOADED:
         path = name.split('"')[1].removeprefix("{{ role_path }}/")
-        role = file.parents[1]
+        role = ROLES / file.relative_to(ROLES).parts[0]
         places = [role, ROLES / "zookeeper"] if role.name == "_common" else [role]
         if "{{" not in path and not any((place / path).is_file() for place in places):
             missing.append((file, name))

@@ -32,8 +32,8 @@ def list_values(node):
 
 def test_the_work_reads_no_option():
     plays = yaml.safe_load((PLAYBOOKS / "update_machines.yml").read_text())
-    work = [(play["vars"], play["tasks"]) for play in plays if "_machine_turns" in play.get("hosts", "")]
-    files = [yaml.safe_load(path.read_text()) for path in PLAYBOOKS.glob("_parts/tasks/update*.yml")]
+    work = [(play["vars"], play["tasks"]) for play in plays if "'machine_updates'" in play.get("hosts", "")]
+    files = [yaml.safe_load(path.read_text()) for path in PLAYBOOKS.glob("plays/tasks/update*.yml")]
     assert work
     assert files
     assert OPTION.findall(" ".join(list_values([[*map(list, work)], files]))) == []
@@ -95,8 +95,8 @@ def test_versions_are_those_of_packages():
 def test_hosts_of_a_turn():
     rows = {"b": {"turn": "agents"}, "a": {"turn": "agents"}, "c": {"turn": "members"}}
     hostvars = {"a": {}, "b": {"__aurora_cluster_updates": {"rows": rows}}}
-    assert machine_turns(hostvars, "agents") == ["b", "a"]
-    assert machine_turns({"a": {}}, "agents") == "all:!all"
+    assert machine_turns(hostvars, {}, "agents") == ["b", "a"]
+    assert machine_turns({"a": {}}, {}, "agents") == []
 
 
 def test_no_for_the_reboot_is_answered_with_the_right_form():

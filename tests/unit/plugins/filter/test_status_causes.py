@@ -59,7 +59,7 @@ def diagnose(cluster):
 
 def test_a_healthy_cluster_is_not_examined(cluster):
     assert diagnose(cluster) == ([], [])
-    assert answers.list_hosts_to_examine(cluster, GROUPS) == "all:!all"
+    assert answers.list_hosts_to_examine(cluster, GROUPS) == []
 
 
 def test_servers_with_different_data_are_named_also_beside_another_fault(cluster):

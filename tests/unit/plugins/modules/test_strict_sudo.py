@@ -51,7 +51,7 @@ def test_directories_that_an_archive_does_not_list_are_opened(tmp_path):
     with tarfile.open(tmp_path / "archive.tar", "w") as archive:
         archive.addfile(closed)
         archive.addfile(tarfile.TarInfo("lib/program.jar"))
-    tasks = yaml.safe_load((ROOT / "roles/_common/tasks/_unpack.yml").read_text())
+    tasks = yaml.safe_load((ROOT / "roles/_common/tasks/install/unpack.yml").read_text())
     [script] = [task["ansible.builtin.shell"]["cmd"] for task in tasks if task["name"].startswith("Open the")]
     subprocess.run(["sh", "-ec", f"tar -xpf archive.tar; {script}"], cwd=tmp_path, check=True)
     assert (read_mode(tmp_path / "lib"), read_mode(tmp_path / "closed")) == (0o755, 0o750)

@@ -7,7 +7,6 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import o
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import hosts_of_plays, questions
 from jinja2 import StrictUndefined
 
-NOBODY = "all:!all"
 SCHEDULERS = {"aurora_cluster": ["a", "b", "c"], "aurora_scheduler": ["a", "b", "c"], "zookeeper": ["a"]}
 
 
@@ -53,24 +52,24 @@ def test_reset_names_the_machines_that_lose_their_data():
 def test_a_machine_that_did_not_answer_is_left_out_on_request():
     hostvars = give("_common_machine", {"unreachable": True}, {}, None)
     assert hosts_of_plays.list_hosts_to_inspect(hostvars, SCHEDULERS, ["zookeeper"]) == ["a"]
-    assert hosts_of_plays.list_hosts_to_inspect(hostvars, SCHEDULERS, ["zookeeper"], only_reachable=True) == NOBODY
+    assert hosts_of_plays.list_hosts_to_inspect(hostvars, SCHEDULERS, ["zookeeper"], only_reachable=True) == []
 
 
 def test_one_scheduler_downloads_each_release():
     hostvars = give("aurora_scheduler_release", "", "0.25.0", "0.25.0")
     assert hosts_of_plays.list_hosts_with_release(hostvars, SCHEDULERS) == ["b"]
-    assert hosts_of_plays.list_hosts_with_release({}, SCHEDULERS) == NOBODY
+    assert hosts_of_plays.list_hosts_with_release({}, SCHEDULERS) == []
 
 
-def test_plays_get_their_hosts_or_a_pattern_for_nobody():
-    assert hosts_of_plays.list_chosen_machines(give("__aurora_cluster_machines", None, ["c"])) == ["c"]
-    assert hosts_of_plays.list_chosen_machines({}) == NOBODY
+def test_plays_get_their_hosts_or_none():
+    assert hosts_of_plays.list_chosen_machines(give("__aurora_cluster_machines", None, ["c"]), {}) == ["c"]
+    assert hosts_of_plays.list_chosen_machines({}, {}) == []
     compared = give("_common_machine", *[{"hosts": {"as_wanted": True}}] * 3)
-    assert hosts_of_plays.list_hosts_to_update(compared, SCHEDULERS, "present", []) == NOBODY
-    assert hosts_of_plays.list_hosts_to_update(compared, SCHEDULERS, "present", ["c"]) == "aurora_cluster"
-    assert hosts_of_plays.list_hosts_to_update(compared, SCHEDULERS, "absent", []) == "aurora_cluster"
-    assert hosts_of_plays.list_telling_hosts({}, SCHEDULERS, "absent") == NOBODY
-    assert hosts_of_plays.list_telling_hosts({}, {}, "present") == "localhost"
+    assert hosts_of_plays.list_hosts_to_update(compared, SCHEDULERS, "present", []) == []
+    assert hosts_of_plays.list_hosts_to_update(compared, SCHEDULERS, "present", ["c"]) == ["aurora_cluster"]
+    assert hosts_of_plays.list_hosts_to_update(compared, SCHEDULERS, "absent", []) == ["aurora_cluster"]
+    assert hosts_of_plays.list_telling_hosts({}, SCHEDULERS, "absent") == []
+    assert hosts_of_plays.list_telling_hosts({}, {}, "present") == ["localhost"]
 
 
 def test_rows_are_selected_by_whole_values():

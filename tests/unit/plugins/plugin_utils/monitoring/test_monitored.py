@@ -121,4 +121,4 @@ def test_the_units_are_checked_unless_the_run_changed_nothing():
     assert hosts_to_verify(hosts, groups, ["mesos_slave"]) == ["mesos-slave1"]
     assert sorted(hosts_to_verify(hosts, groups, ["cluster_monitoring"])) == sorted(hosts)
     hosts["zookeeper1"]["__aurora_cluster_locks"] = False
-    assert hosts_to_verify(hosts, groups, ["mesos_slave"]) == "all:!all"
+    assert hosts_to_verify(hosts, groups, ["mesos_slave"]) == []

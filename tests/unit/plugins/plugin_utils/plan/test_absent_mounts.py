@@ -7,7 +7,7 @@ import pytest
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import MARK, name_command
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.causes import OUTAGE, judge_losses
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.mounts import find_mount_faults
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import orders, states, table, unplanned
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import member_steps, states, table, unplanned
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.recovery_terms import Request
 from members import GROUP, IDENTITY, member
 
@@ -22,7 +22,7 @@ def wait_for_disk(component):
 def plan(component, members, operation="", restart=None, **request):
     looks, groups = {component: members}, {component: GROUP}
     rows = states.plan(looks, groups, operation, restart)
-    orders.finish_plan(rows, looks, groups, Request(**request), operation, restart or ())
+    member_steps.finish_plan(rows, looks, groups, Request(**request), operation, restart or ())
     return {row.host: row for row in rows}
 
 
@@ -47,19 +47,19 @@ def test_a_restart_names_the_mount_before_any_other_obstacle(reinit):
 def test_the_check_needs_no_restart_and_no_quorum(component):
     row = plan(component, {"a": member(component, "leader"), "b": member(component, mounts=UNCHECKED)})["b"]
     assert (row.state, row.reason) == ("repair", UNCHECKED["change"])
-    assert row.turn == "write" if component == "mesos_slave" else not (row.order.gate or row.order.restarts)
+    assert row.turn == "write" if component == "mesos_slave" else not (row.steps.quorum_check or row.steps.restarts)
 
 
 @pytest.mark.parametrize("component", IDENTITY)
 def test_a_left_policy_needs_no_restart_and_no_quorum(component):
     row = plan(component, {"a": member(component, "leader"), "b": member(component, left_policy=True)})["b"]
     assert (row.state, row.reason) == ("repair", "will remove the policy-rc.d of an interrupted installation")
-    assert row.turn == "write" if component == "mesos_slave" else not (row.order.gate or row.order.restarts)
+    assert row.turn == "write" if component == "mesos_slave" else not (row.steps.quorum_check or row.steps.restarts)
 
 
 def test_a_restart_beside_the_check_still_needs_a_quorum():
     row = plan("zookeeper", {"a": member("zookeeper", mounts=UNCHECKED, unit_unread="has not loaded zoo.cfg")})["a"]
-    assert row.order.gate
+    assert row.steps.quorum_check
 
 
 def test_update_machines_refuses_only_the_machine_without_its_disk():

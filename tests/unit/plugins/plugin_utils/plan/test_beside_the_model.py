@@ -6,7 +6,7 @@ from __future__ import annotations
 import copy
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import orders, states
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import member_steps, states
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.recovery_terms import Request
 from ensembles.facts import observe
 from ensembles.truth import ZOOKEEPER, make_world
@@ -21,7 +21,7 @@ def plan_last_server(kinds, limit="abc", expired=False):
         for daemon in look["daemons"].values():
             daemon.update(differs={"/certificate": "content"}, expired=["/certificate"] if expired else [])
     rows = states.plan(looks, GROUPS)
-    orders.finish_plan(rows, looks, GROUPS, Request())
+    member_steps.finish_plan(rows, looks, GROUPS, Request())
     return rows[-1]
 
 
@@ -30,7 +30,7 @@ def plan_last_server(kinds, limit="abc", expired=False):
     [("other-history", "c", ["a", "b"]), ("stopped", "bc", []), ("runs", "c", []), ("gap", "c", [])],
 )
 def test_a_server_is_compared_with_an_unseen_majority_before_its_start(kind, limit, asked):
-    assert plan_last_server(f"runs runs {kind}", limit).order.compares_with == asked
+    assert plan_last_server(f"runs runs {kind}", limit).steps.compares_with == asked
 
 
 @pytest.mark.parametrize(

@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
@@ -119,16 +120,15 @@ def test_the_refusal_replaces_the_row_of_the_agent_that_has_left():
 
 
 def test_the_tags_are_those_of_site():
-    imports = {
-        play["ansible.builtin.import_playbook"]: play for play in yaml.safe_load((PLAYBOOKS / "site.yml").read_text())
-    }
-    for tag in {tag for play in imports.values() for tag in play.get("tags", [])} | {"preflight"}:
-        writes = tag in imports["hosts.yml"]["tags"]
+    plays = yaml.safe_load((PLAYBOOKS / "site.yml").read_text())
+    [writing] = [play for play in plays if play.get("ansible.builtin.import_playbook") == "hosts.yml"]
+    for tag in {tag for play in plays for tag in play.get("tags", [])} | {"preflight"}:
+        writes = tag in writing["tags"]
         assert cut_off.writes_hosts([tag], []) == writes, tag
         assert cut_off.writes_hosts(["all"], [tag]) != writes, tag
 
 
 def test_each_playbook_that_plans_and_writes_hosts_files_is_guarded():
     texts = {path.stem: path.read_text() for path in PLAYBOOKS.rglob("*.yml")}
-    writers = {name for name, text in texts.items() if "look.yml\n" in text and "hosts.yml\n" in text}
+    writers = {name for name, text in texts.items() if "plan.yml\n" in text and re.search(r"[ /]hosts.yml\n", text)}
     assert {name for name in writers if "_run_writes_hosts:" not in texts[name]} == {"remove", "restore"}

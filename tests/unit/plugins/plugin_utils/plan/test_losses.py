@@ -6,7 +6,7 @@ from __future__ import annotations
 import pytest
 from ansible.template import Templar, trust_as_template
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import losses, recovery, restoring, states, table
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.orders import finish_plan
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.member_steps import finish_plan
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import cluster_plan
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.unplanned import list_dangers
 from members import GROUP, fresh, member
@@ -348,4 +348,4 @@ def test_a_damaged_server_does_not_vouch_for_the_history_of_another():
     looks = {ZOOKEEPER: {"a": server("down", [EPOCH + 1, 1], [EPOCH + 2, 2]), "b": damaged(ZOOKEEPER)}}
     rows = states.plan(looks, {ZOOKEEPER: GROUP})
     finish_plan(rows, looks, {ZOOKEEPER: GROUP}, recovery.Request())
-    assert rows[0].order.compares_with == ["c"]
+    assert rows[0].steps.compares_with == ["c"]

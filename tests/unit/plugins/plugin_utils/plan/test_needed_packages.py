@@ -12,7 +12,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._components import 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import plan
 from members import fresh, member, reason
 
-PLAYS = yaml.safe_load((Path(__file__).parents[5] / "playbooks/_parts/programs.yml").read_text(encoding="utf-8"))
+PLAYS = yaml.safe_load((Path(__file__).parents[5] / "playbooks/plays/install.yml").read_text(encoding="utf-8"))
 FETCH_ONLY = PLAYS[0]["tasks"][0]["vars"]["_common_fetch_only"]
 
 

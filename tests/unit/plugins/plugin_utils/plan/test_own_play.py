@@ -10,7 +10,6 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.client_ports 
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.own_play import (
     Play,
-    list_batches,
     plan_play,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import Row
@@ -40,27 +39,8 @@ FREE = {"unordered": ["b", "c"]}
 )
 def test_a_member_gets_the_turn_that_its_play_can_give(members, play, turn, refusal):
     plan = plan_play(Play(ZOOKEEPER, ["a"], **play), dict(zip(GROUP, members)), {ZOOKEEPER: GROUP})
-    assert plan["turns"] == {"a": turn}
+    assert plan["phases"] == {ZOOKEEPER: {"a": turn}}
     assert [refusal in text for text in plan["refusals"]] == ([True] if refusal else [])
-
-
-def show(component, modes):
-    return {
-        host: {"ansible_facts": {f"aurora_cluster_{component}": member(component, mode)}}
-        for host, mode in modes.items()
-    }
-
-
-def test_new_members_come_first_and_the_leader_last():
-    turns = {"a": "roll", "b": "roll", "c": "join", "d": "start", "e": ""}
-    assert list_batches(turns, show(ZOOKEEPER, {"a": "leader", "b": "follower"}), ZOOKEEPER, 1) == [["c"], ["b"], ["a"]]
-
-
-@pytest.mark.parametrize(("serial", "sizes"), [([1, "25%"], [1, 2, 2, 2, 1]), ("5", [5, 3]), ("1%", [1] * 8)])
-def test_agents_roll_in_batches(serial, sizes):
-    turns = dict.fromkeys("abcdefgh", "roll")
-    batches = list_batches(turns, show("mesos_slave", dict.fromkeys(turns, "agent")), "mesos_slave", serial)
-    assert [len(batch) for batch in batches] == sizes
 
 
 @pytest.mark.parametrize(

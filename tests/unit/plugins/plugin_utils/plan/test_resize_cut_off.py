@@ -22,7 +22,7 @@ class Member:
 
 
 class Ensemble:
-    """What playbooks/_parts/members.yml and playbooks/_parts/ensemble.yml do with a plan, step by step. A step ends with each `yield`."""
+    """What playbooks/plays/remove_members.yml and the rollout do with a plan, step by step. A step ends with each `yield`."""
 
     def __init__(self, component: str, before: str, machines: str) -> None:
         self.component = component

@@ -6,7 +6,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils._look.quorum import costs_no_quorum
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import states
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import PLAN, plan_hosts
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rollout import list_batches
 from members import GROUP, fresh, member, reason, rows
 
 CHANGED = {"unit_differs": {"/etc/x": "content"}}
@@ -21,9 +21,9 @@ FROZEN = answer("silent", timed_out=True)
 
 
 def order(component, **looks):
-    plan = {"rows": [row.as_fact() for row in states.plan({component: looks}, {component: GROUP})]}
-    hostvars = {host: {PLAN: plan, "ansible_facts": {f"aurora_cluster_{component}": looks[host]}} for host in looks}
-    return plan_hosts(hostvars, component, "roll")
+    rolling = [row for row in states.plan({component: looks}, {component: GROUP}) if row.turn == "roll"]
+    hostvars = {host: {"ansible_facts": {f"aurora_cluster_{component}": looks[host]}} for host in looks}
+    return [host for [host] in list_batches(rolling, hostvars)]
 
 
 @pytest.mark.parametrize(

@@ -71,6 +71,6 @@ def test_a_user_is_not_taken_for_a_scheme():
 def test_no_task_has_an_address_in_its_name():
     """Ansible prints the name of a skipped task too."""
     named = re.compile(r"- name: .*(_fetched|[_.]url|\.deb|_package_source) }}")
-    files = list(Path(__file__).parents[5].glob("roles/*/tasks/*.yml"))
+    files = list(Path(__file__).parents[5].glob("roles/*/tasks/**/*.yml"))
     assert files
     assert [path.name for path in files if named.search(path.read_text())] == []

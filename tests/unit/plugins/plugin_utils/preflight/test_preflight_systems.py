@@ -109,7 +109,7 @@ def test_what_a_build_machine_must_be(machine, expected):
 
 @pytest.mark.parametrize(("path", "removed"), [("Debian", True), ("Debian/bookworm", False), ("Ubuntu/noble", False)])
 def test_only_the_new_address_removes_the_source_with_the_former_one(path, removed):
-    [source] = yaml.safe_load(Path(COLLECTION, "roles/_common/tasks/_package_source.yml").read_text())
+    [source] = yaml.safe_load(Path(COLLECTION, "roles/_common/tasks/install/package_source.yml").read_text())
     [task] = [task for task in source["block"][1]["block"] if "former address" in task["name"]]
     given = {name: trust_as_template(text) for name, text in task["vars"].items()}
     templar = Templar(DataLoader(), variables={**given, "_common_url": f"https://rpm.aventer.biz/{path}"})

@@ -1,0 +1,31 @@
+---
+- name: Deploy the Mesos agents
+  hosts: "{{ query('aurora.cluster.plan', 'mesos_slave') }}"
+  serial: "{{ query('aurora.cluster.plan', 'agent_batches') }}"
+  gather_facts: false
+  strategy: ansible.builtin.linear
+  any_errors_fatal: true
+  become: true
+  vars: {_run_rollout: in_order}
+  roles: [aurora.cluster.mesos_slave]
+
+# Only an operation, such as aurora.cluster.reconfigure, plans that an agent is drained and becomes a new agent.
+- name: Drain and re-register the Mesos agents (canary first, then in batches)
+  hosts: "{{ query('aurora.cluster.plan', 'renewed_agents') }}"
+  serial: "{{ hostvars | default({}) | aurora.cluster.setting(groups, 'mesos_slave_serial') }}"
+  gather_facts: false
+  strategy: ansible.builtin.linear
+  any_errors_fatal: true
+  become: true
+  vars: {_run_rollout: in_order}
+  pre_tasks:
+    - name: Check the earlier batches
+      ansible.builtin.import_role:
+        name: aurora.cluster._common
+        tasks_from: rollout/check_batches
+
+    - name: Drain the agent and discard its registration
+      ansible.builtin.include_role:
+        name: aurora.cluster.mesos_slave
+        tasks_from: leave
+  roles: [aurora.cluster.mesos_slave]

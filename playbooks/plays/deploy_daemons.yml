@@ -1,0 +1,16 @@
+---
+# After plan.yml, for the operations: each component after those that it needs.
+- name: Deploy ZooKeeper
+  ansible.builtin.import_playbook: deploy_zookeeper.yml
+
+- name: Deploy the Mesos masters
+  ansible.builtin.import_playbook: deploy_masters.yml
+
+- name: Deploy the Mesos agents
+  ansible.builtin.import_playbook: deploy_agents.yml
+
+- name: Deploy the Aurora schedulers
+  ansible.builtin.import_playbook: deploy_schedulers.yml
+
+- name: Deploy the load balancers
+  ansible.builtin.import_playbook: deploy_balancers.yml

@@ -1,0 +1,170 @@
+---
+# Imported after the members were looked at, by playbooks that hold the lock on the cluster, with `_run_answering` where some machines may be silent.
+# The directory gets its name when it is whole.
+- name: Back up the cluster
+  hosts: "{{ _run_answering | default('aurora_cluster') }}"
+  gather_facts: false
+  strategy: ansible.builtin.linear
+  any_errors_fatal: true
+  become: true
+  vars:
+    __name: "{{ groups | aurora.cluster.cluster_name(hostvars) }}"
+    # Modules would read a relative path from the playbook's directory.
+    __directory: "{{ 'backup_directory' | aurora.cluster._read | expanduser | realpath }}"
+    __part: "{{ __aurora_cluster_backup }}.part"
+    __sources: "{{ groups | aurora.cluster.backup_sources(hostvars) }}"
+    __leaderless: "{{ __sources | dict2items | rejectattr('value') | map(attribute='key') }}"
+  tasks:
+    - name: Generate the backup name
+      ansible.builtin.set_fact:
+        __aurora_cluster_backup: "{{ __directory }}/{{ __name }}-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}"
+        __aurora_cluster_keep: "{{ 'backup_keep' | aurora.cluster._read }}"
+        __aurora_cluster_longest_pause: "{{ 'backup_pause_timeout' | aurora.cluster._read }}"
+      run_once: true
+
+    - name: Validate backup_keep
+      ansible.builtin.include_tasks: tasks/refuse.yml
+      vars:
+        _run_refusals: ["Invalid backup_keep ({{ __aurora_cluster_keep }}). Set it to the number of backups to keep (1 or more)."]
+      when: __aurora_cluster_keep is not none and __aurora_cluster_keep < 1
+
+    - name: Check that every ensemble has a leader
+      ansible.builtin.include_tasks: tasks/refuse.yml
+      vars:
+        _run_refusals:
+          - >-
+            {{ __leaderless | join(', ') }}: no unique leader found, and only the leader is guaranteed to have the complete state.
+            {{ (hostvars | aurora.cluster._describe_faults(groups)) or 'Start the members with aurora.cluster.site first.' }}
+      when: __leaderless | length > 0
+
+    # Its mode is for the backup alone: others may use the directory above it, or one that is made on the way there.
+    - name: Create the backup directory
+      ansible.builtin.file:
+        path: "{{ item.path }}"
+        state: directory
+        mode: "{{ item.mode | default(omit) }}"
+      loop:
+        - path: "{{ __directory }}"
+        - {path: "{{ __part }}", mode: "0700"}
+      loop_control: {label: "{{ item.path }}"}
+      register: __place
+      failed_when: false # the next task says what to do about it
+      delegate_to: localhost
+      vars: &controller
+        ansible_connection: local
+        ansible_python_interpreter: "{{ ansible_playbook_python }}"
+        ansible_become: false
+      become: false
+      run_once: true
+
+    - name: Check that the backup directory is writable
+      ansible.builtin.include_tasks: tasks/refuse.yml
+      vars:
+        _run_refusals: ["{{ __failed | first }}. The backup needs a writable directory on the controller: specify one with -e backup_directory=…"]
+        __failed: "{{ __place.results | map(attribute='msg', default='') | select | list }}"
+      when: __failed | length > 0
+
+    - name: Write the backup
+      when: not ansible_check_mode
+      block:
+        - name: Keep the backup out of git # it has the passwords in the jobs and in ZooKeeper
+          ansible.builtin.copy:
+            dest: "{{ __part }}/.gitignore"
+            content: "*\n"
+            mode: "0600"
+          delegate_to: localhost
+          vars: *controller
+          become: false
+          run_once: true
+
+        - name: Ask the leading scheduler for its jobs # a restore names the running jobs that are not among them
+          aurora.cluster.aurora_reconciliation:
+            schedulers: "{{ [__sources.aurora_scheduler] | aurora.cluster.members(hostvars, 'aurora_scheduler') }}"
+            masters: "{{ [__sources.mesos_master] | aurora.cluster.members(hostvars, 'mesos_master') }}"
+          check_mode: true
+          register: __got_saved_jobs
+          failed_when: false # a single scheduler is saved while it is down, too
+          run_once: true
+          when: "'aurora_scheduler' in __sources and 'mesos_master' in __sources"
+
+        - name: Save the leaders' state
+          ansible.builtin.include_role:
+            name: aurora.cluster._common
+            tasks_from: state/save
+          vars:
+            _common_component: "{{ __component }}"
+            _common_saved_in: "{{ __part }}"
+          loop: "{{ __sources | dict2items | selectattr('value', 'equalto', inventory_hostname) | map(attribute='key') }}"
+          loop_control: {loop_var: __component}
+
+        - name: Find the backup files # fileglob would take a bracket in the directory's name for a pattern
+          ansible.builtin.find:
+            paths: "{{ __part }}"
+            patterns: "*.tar.gz"
+          register: __written
+          delegate_to: localhost
+          vars: *controller
+          become: false
+          run_once: true
+
+        - name: Compute the file checksums
+          ansible.builtin.stat:
+            path: "{{ item }}"
+            checksum_algorithm: sha256
+          loop: "{{ __written.files | map(attribute='path') | sort }}"
+          loop_control: {label: "{{ item | basename }}"}
+          register: __got_files
+          delegate_to: localhost
+          vars: *controller
+          become: false
+          run_once: true
+
+        - name: Write the manifest
+          ansible.builtin.copy:
+            dest: "{{ __part }}/manifest.json"
+            content: "{{ __sources | aurora.cluster.backup_manifest(hostvars, __got_files.results, __name, __now) | combine(__jobs) | to_nice_json }}\n"
+            mode: "0600"
+          vars:
+            <<: *controller
+            __jobs: "{{ {'jobs': __got_saved_jobs.job_keys} if 'job_keys' in __got_saved_jobs else {} }}"
+            __now: "{{ now(utc=true, fmt='%Y-%m-%dT%H:%M:%SZ') }}"
+          delegate_to: localhost
+          become: false
+          run_once: true
+
+        # The backup is on the disk before it gets its name, and before older backups are pruned. mv fails if the name exists.
+        # BusyBox's sync has no long options.
+        - name: Rename the finished backup
+          ansible.builtin.shell:
+            cmd: >-
+              sync -f {{ __part | quote }} && mv --no-target-directory {{ __part | quote }} {{ __aurora_cluster_backup | quote }}
+              && sync -f {{ __aurora_cluster_backup | quote }}
+          changed_when: true
+          delegate_to: localhost
+          vars: *controller
+          become: false
+          run_once: true
+      always:
+        # A module would need room for its own files, and the reason may be a full disk.
+        - name: Remove any incomplete backup
+          ansible.builtin.raw: rm -rf -- {{ __part | quote }}
+          changed_when: false
+          delegate_to: localhost
+          vars: *controller
+          become: false
+          run_once: true
+
+    - name: Prune old backups
+      ansible.builtin.file:
+        path: "{{ item }}"
+        state: absent
+      loop: "{{ (__directory | aurora.cluster.cluster_backups(__name))[:-__aurora_cluster_keep] if __aurora_cluster_keep else [] }}"
+      delegate_to: localhost
+      vars: *controller
+      become: false
+      run_once: true
+
+    - name: Show the backup path
+      ansible.builtin.debug:
+        msg: "{{ ansible_check_mode | ternary('Would write', 'Wrote') }} {{ __aurora_cluster_backup }}"
+      run_once: true

@@ -1,0 +1,76 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Select the hosts of a play by the rows of this command's plan, for the lookup `plan`."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import setting
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.batches import split_batches
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_of_plays import list_acl_hosts
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import PLAN
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rollout import ROLL, find_phase
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import (
+    TURN_LEAVE,
+    TURN_RENEW,
+    TURN_STILL,
+    Row,
+    read_rows,
+)
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.states import LACKING
+
+Groups = Mapping[str, list[str]]
+
+
+def find_rows(hostvars: Any, component: str = "") -> list[Row]:
+    """Return the rows of a component, or of all components."""
+    for host in hostvars:
+        if plan := raw(hostvars, host).get(PLAN):
+            return read_rows(fact for fact in plan["rows"] if component in ("", fact["component"]))
+    return []
+
+
+def list_members(hostvars: Any, _groups: Groups, component: str) -> list[str]:
+    """Return the members that the component's role changes. Those that change together come first, for a play with `serial`."""
+    rows = [row for row in find_rows(hostvars, component) if find_phase(row) and row.turn != TURN_RENEW]
+    return [row.host for row in sorted(rows, key=lambda row: find_phase(row) == ROLL)]
+
+
+def size_agent_batches(hostvars: Any, groups: Groups) -> list[int]:
+    """Return `serial` for the agents of list_members: all that start or only get files, and then the batches of mesos_slave_serial."""
+    phases = {row.host: find_phase(row) for row in find_rows(hostvars, "mesos_slave")}
+    hosts = list_members(hostvars, groups, "mesos_slave")
+    rolling = [host for host in hosts if phases[host] == ROLL]
+    sizes = [len(hosts) - len(rolling)]
+    if rolling:
+        sizes += map(len, split_batches(rolling, setting(hostvars, groups, "mesos_slave_serial")))
+    return [size for size in sizes if size] or [1]
+
+
+def list_renewed_agents(hostvars: Any, _groups: Groups) -> list[str]:
+    return [row.host for row in find_rows(hostvars, "mesos_slave") if row.turn == TURN_RENEW]
+
+
+def list_leaving(hostvars: Any, _groups: Groups) -> list[str]:
+    return list(dict.fromkeys(row.host for row in find_rows(hostvars) if row.turn == TURN_LEAVE))
+
+
+def list_stopping(hostvars: Any, _groups: Groups, component: str) -> list[str]:
+    """Return the members that leave, or that stop for a full restart."""
+    return [row.host for row in find_rows(hostvars, component) if row.turn in (TURN_LEAVE, TURN_STILL)]
+
+
+def list_lacking_programs(hostvars: Any, _groups: Groups) -> list[str]:
+    return list(dict.fromkeys(row.host for row in find_rows(hostvars) if row.state in LACKING))
+
+
+def list_unchanged_acl_hosts(hostvars: Any, groups: Groups) -> list[str]:
+    """Return a ZooKeeper server that sets the ACLs, unless the rollout has set them."""
+    return [] if list_members(hostvars, groups, "zookeeper") else list_acl_hosts(hostvars, groups)
+
+
+def list_unchanged_balancers(hostvars: Any, _groups: Groups) -> list[str]:
+    return [row.host for row in find_rows(hostvars, "cluster_balancer") if not find_phase(row)]

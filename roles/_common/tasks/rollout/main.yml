@@ -1,0 +1,26 @@
+---
+# The one way in which members change, for playbooks and for a user's play. role_path is the component's role.
+# A playbook sets `_run_rollout`: `in_order` follows the plan, and `together` deploys all hosts of the play at once.
+- name: Follow the plan
+  vars:
+    _common_phase: "{{ 'start' if _common_together else __aurora_cluster_plan.phases[_common_role][inventory_hostname] }}"
+    _common_together: "{{ _run_rollout | default('') == 'together' }}"
+    _common_in_step: "{{ _run_rollout is defined or _common_checked.in_step }}"
+  block:
+    - name: Write the files that need no restart
+      aurora.cluster.component_files:
+        role: "{{ _common_role }}"
+      when: _common_phase == 'write'
+
+    # A new route concerns every agent, and Ansible starts a process even for a task that it skips.
+    - name: Skip the members that need nothing else
+      ansible.builtin.meta: end_role
+      when: _common_phase == 'write' and _run_rollout is defined
+
+    - name: Start the members that do not serve
+      ansible.builtin.include_tasks: "{{ role_path }}/../_common/tasks/rollout/member.yml"
+      when: _common_phase == 'start'
+
+    - name: Update the other members in order
+      ansible.builtin.include_tasks: "{{ role_path }}/../_common/tasks/rollout/in_order.yml"
+      when: _common_phase in ['join', 'roll']

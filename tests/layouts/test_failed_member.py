@@ -1,0 +1,78 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""After a member has failed or become unreachable in a rolling restart, no other member and no later play changes anything."""
+
+from __future__ import annotations
+
+import json
+import shlex
+import time
+
+import pytest
+from layouts.inventories import Layout
+from layouts.runs import Run
+
+pytestmark = [
+    pytest.mark.operation,
+    pytest.mark.xdist_group("failed member"),
+    pytest.mark.parametrize("cluster", [Layout("only ZooKeeper")], indirect=True, ids=str),
+]
+# Ansible takes the status 255 of ssh for a lost connection.
+PYTHON = """#!/bin/sh
+module=$(cat)
+case "$module" in *"modules.systemd_service'"*) exit {status} ;; esac
+printf '%s\\n' "$module" | exec /usr/bin/python3
+"""
+WAYS = {
+    "playbook": {"import_playbook": "aurora.cluster.zookeeper"},
+    "role": {"hosts": "zookeeper", "gather_facts": False, "become": True, "roles": ["aurora.cluster.zookeeper"]},
+}
+# On a host that the rollout does not touch, like the members of the next component.
+LATER = {"hosts": "localhost", "gather_facts": False, "tasks": [{"debug": {"msg": "a later play"}}]}
+WRITING = "Write the configuration and systemd units"
+
+
+def change(cluster, way, *variables):
+    assert cluster.play("zookeeper", Run("")).returncode == 0
+    (cluster.home / "own.yml").write_text(json.dumps([WAYS[way], LATER]))
+    options = [word for variable in ("zookeeper_tick_time=3000", *variables) for word in ("-e", variable)]
+    done = cluster.machines.play(cluster.inventory, cluster.home / "own.yml", *options)
+    print(done.stdout[-6000:], done.stderr)
+    return done
+
+
+def break_restarts(cluster, hosts, status):
+    for host in cluster.addresses:
+        script = PYTHON.format(status=status) if host in hosts else '#!/bin/sh\nexec /usr/bin/python3 "$@"\n'
+        cluster.run_command(host, f"printf %s {shlex.quote(script)} >/etc/python; chmod +x /etc/python")
+
+
+@pytest.mark.parametrize("way", WAYS)
+@pytest.mark.parametrize("status", [1, 255], ids=["failed", "unreachable"])
+def test_only_the_first_member_is_touched(cluster, status, way):
+    break_restarts(cluster, cluster.addresses, status)
+    done = change(cluster, way, "ansible_python_interpreter=/etc/python")
+    assert done.returncode != 0
+    assert done.stdout.count(WRITING) == 1
+    assert ("The remaining members were not changed" in done.stdout) == (status == 1)
+    if (way, status) != ("role", 255):  # the later plays of a user's playbook are Ansible's matter
+        assert "a later play" not in done.stdout
+
+
+def test_the_run_ends_if_the_last_member_becomes_unreachable(cluster):
+    batches = change(cluster, "playbook").stdout.split(WRITING)[1:]
+    last = batches[-1].partition("changed: [")[2].partition("]")[0]
+    break_restarts(cluster, [last], 255)
+    done = change(cluster, "playbook", "ansible_python_interpreter=/etc/python")
+    assert done.stdout.count(WRITING) == len(cluster.addresses)
+    assert f"{last} failed or became unreachable" in done.stdout
+    assert "a later play" not in done.stdout
+
+
+@pytest.mark.parametrize("way", WAYS)
+def test_each_member_is_followed_by_one_pause(cluster, way):
+    began = time.monotonic()
+    done = change(cluster, way, "aurora_cluster_pause_between_members=2")
+    assert done.returncode == 0
+    pauses = [part.partition("TASK [")[0] for part in done.stdout.split("Pause before the next batch]")[1:]]
+    assert [pause.count("ok: [") for pause in pauses] == [1] * len(cluster.addresses)
+    assert time.monotonic() - began > 2 * len(cluster.addresses)
