@@ -1,4 +1,7 @@
 ---
+- name: Write the agents' routes
+  ansible.builtin.import_playbook: write_routes.yml
+
 - name: Deploy the Mesos agents
   hosts: "{{ query('aurora.cluster.plan', 'mesos_slave') }}"
   serial: "{{ query('aurora.cluster.plan', 'agent_batches') }}"

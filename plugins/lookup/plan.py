@@ -45,6 +45,7 @@ NOBODY = "all:!all"
 # Each function takes hostvars, the groups, and the further terms.
 SELECTIONS: dict[str, Callable[..., list[Any]]] = {
     "agent_batches": planned_hosts.size_agent_batches,
+    "written_agents": planned_hosts.list_written_agents,
     "renewed_agents": planned_hosts.list_renewed_agents,
     "leaving": planned_hosts.list_leaving,
     "stopping": planned_hosts.list_stopping,

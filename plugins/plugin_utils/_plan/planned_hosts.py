@@ -17,12 +17,14 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import (
     TURN_LEAVE,
     TURN_RENEW,
     TURN_STILL,
+    TURN_WRITE,
     Row,
     read_rows,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.states import LACKING
 
 Groups = Mapping[str, list[str]]
+OWN_PLAYS = (TURN_WRITE, TURN_RENEW)  # of agents
 
 
 def find_rows(hostvars: Any, component: str = "") -> list[Row]:
@@ -35,12 +37,12 @@ def find_rows(hostvars: Any, component: str = "") -> list[Row]:
 
 def list_members(hostvars: Any, _groups: Groups, component: str) -> list[str]:
     """Return the members that the component's role changes. Those that change together come first, for a play with `serial`."""
-    rows = [row for row in find_rows(hostvars, component) if find_phase(row) and row.turn != TURN_RENEW]
+    rows = [row for row in find_rows(hostvars, component) if find_phase(row) and row.turn not in OWN_PLAYS]
     return [row.host for row in sorted(rows, key=lambda row: find_phase(row) == ROLL)]
 
 
 def size_agent_batches(hostvars: Any, groups: Groups) -> list[int]:
-    """Return `serial` for the agents of list_members: all that start or only get files, and then the batches of mesos_slave_serial."""
+    """Return `serial` for the agents of list_members: all that start, and then the batches of mesos_slave_serial."""
     phases = {row.host: find_phase(row) for row in find_rows(hostvars, "mesos_slave")}
     hosts = list_members(hostvars, groups, "mesos_slave")
     rolling = [host for host in hosts if phases[host] == ROLL]
@@ -48,6 +50,10 @@ def size_agent_batches(hostvars: Any, groups: Groups) -> list[int]:
     if rolling:
         sizes += map(len, split_batches(rolling, setting(hostvars, groups, "mesos_slave_serial")))
     return [size for size in sizes if size] or [1]
+
+
+def list_written_agents(hostvars: Any, _groups: Groups) -> list[str]:
+    return [row.host for row in find_rows(hostvars, "mesos_slave") if row.turn == TURN_WRITE]
 
 
 def list_renewed_agents(hostvars: Any, _groups: Groups) -> list[str]:

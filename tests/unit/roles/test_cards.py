@@ -35,7 +35,7 @@ def test_the_plan_can_see_whether_a_daemon_is_deployed(component):
 def test_operations_reach_every_daemon(component):
     """Otherwise `restart` and `upgrade` would plan a change, skip it, and report success."""
     imports = [play["ansible.builtin.import_playbook"] for play in load("playbooks/plays/deploy_daemons.yml")]
-    reached = [role for file in imports for play in load(f"playbooks/plays/{file}") for role in play["roles"]]
+    reached = [role for file in imports for play in load(f"playbooks/plays/{file}") for role in play.get("roles", [])]
     assert f"aurora.cluster.{component}" in reached, "import a play with its role in plays/deploy_daemons.yml"
 
 

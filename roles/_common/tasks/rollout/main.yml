@@ -8,14 +8,8 @@
     _common_in_step: "{{ _run_rollout is defined or _common_checked.in_step }}"
   block:
     - name: Write the files that need no restart
-      aurora.cluster.component_files:
-        role: "{{ _common_role }}"
+      ansible.builtin.import_tasks: "{{ role_path }}/../_common/tasks/rollout/write.yml"
       when: _common_phase == 'write'
-
-    # A new route concerns every agent, and Ansible starts a process even for a task that it skips.
-    - name: Skip the members that need nothing else
-      ansible.builtin.meta: end_role
-      when: _common_phase == 'write' and _run_rollout is defined
 
     - name: Start the members that do not serve
       ansible.builtin.include_tasks: "{{ role_path }}/../_common/tasks/rollout/member.yml"

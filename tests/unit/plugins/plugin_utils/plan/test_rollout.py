@@ -49,8 +49,9 @@ def test_agents_roll_in_the_same_batches_in_a_playbook_and_in_a_user_s_play(seri
 
     groups, plan = {"mesos_slave": list(kinds)}, {"rows": [row.as_fact() for row in planned]}
     hostvars = {host: {PLAN: plan, "mesos_slave_serial": serial} for host in kinds}
-    assert planned_hosts.list_members(hostvars, groups, "mesos_slave") == ["down", "route", *"abcdefgh"]
-    assert planned_hosts.size_agent_batches(hostvars, groups) == [2, *sizes]
+    assert planned_hosts.list_members(hostvars, groups, "mesos_slave") == ["down", *"abcdefgh"]
+    assert planned_hosts.size_agent_batches(hostvars, groups) == [1, *sizes]
+    assert planned_hosts.list_written_agents(hostvars, groups) == ["route"]
     assert planned_hosts.list_renewed_agents(hostvars, groups) == ["other"]
 
 

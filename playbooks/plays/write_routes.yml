@@ -1,0 +1,16 @@
+---
+# The first phase of the rollout has its own play, because a new route concerns every agent.
+# With `roles:`, each agent would cost the controller a third more, mostly for Ansible's validation of the role's variables.
+- name: Write the agents' routes
+  hosts: "{{ query('aurora.cluster.plan', 'written_agents') }}"
+  gather_facts: false
+  strategy: ansible.builtin.linear
+  any_errors_fatal: true
+  become: true
+  tasks:
+    - name: Write the files that need no restart
+      ansible.builtin.import_role:
+        name: aurora.cluster._common
+        tasks_from: rollout/write
+      vars:
+        _common_role: mesos_slave

@@ -1,0 +1,4 @@
+---
+- name: Write the files that need no restart
+  aurora.cluster.component_files:
+    role: "{{ _common_role }}"
