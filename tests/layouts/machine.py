@@ -288,7 +288,7 @@ def apt(arguments: dict) -> dict:
                 Path(path).parent.mkdir(parents=True, exist_ok=True)
                 Path(path).write_text(text)
                 Path(path).chmod(0o755)
-    STATUS.write_text("".join(f"Package: {name}\n{text}\n" for name, text in stanzas.items()))
+    STATUS.write_text("".join(f"Package: {name}\n{text}\n" for name, text in sorted(stanzas.items())))
     return {"changed": stanzas != before, "stdout": ""}
 
 
