@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import json
 import threading
 import time
 import urllib.request
@@ -10,6 +11,7 @@ import urllib.request
 import pytest
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.mesos import DEFAULT, DISTRIBUTIONS
 from conftest import MEMBERS, NAMES, THREE, leader, modes, starts, task
+from task_files import compare_task_files
 
 # unit -> its playbook and a setting to change
 CHANGES = {
@@ -168,6 +170,39 @@ class Watch(threading.Thread):
         assert watching, "the watch failed before the run ended"
 
 
+def roll(unit: str, *arguments, **options) -> str:
+    """Run a playbook that must restart the members one at a time, with the leader last. Return its output."""
+    leading, before, running = leader(unit), starts(unit), task()
+    with Watch(unit) as watch:
+        run = THREE.play(*arguments, **options)
+    assert run.status == 0, run.said
+    after = starts(unit)
+    asked = f"systemctl show --property=ActiveExitTimestampMonotonic --value {unit}"
+    stops = {name: int(THREE.machine(name).check_output(asked)) for name in NAMES}
+    sequence = sorted(NAMES, key=after.get)
+    moments = [max(before.values()), *(moment for name in sequence for moment in (stops[name], after[name]))]
+    assert moments == sorted(moments), "each member stops after the start of the member before it"
+    assert sequence[-1] == leading
+    assert (watch.fewest, watch.asked > 10) == (2, True)
+    assert leader(unit)
+    assert task()["assignedTask"]["taskId"] == running["assignedTask"]["taskId"]
+    return run.said
+
+
+@pytest.mark.operation
+@pytest.mark.parametrize("unit", MEMBERS)
+def test_site_and_a_play_of_roles_roll_through_the_same_task_files(unit, tmp_path):
+    """`site` changes a setting, and the user's play brings back that of the inventory."""
+    role = unit.replace("-", "_")
+    playbook = tmp_path / "own.yml"
+    playbook.write_text(
+        json.dumps([{"hosts": role, "gather_facts": False, "become": True, "roles": [f"aurora.cluster.{role}"]}])
+    )
+    of_site = roll(unit, "site.yml", "-vv", variables=CHANGES[unit][1])
+    of_own_play = roll(unit, playbook, "-vv")
+    assert compare_task_files(role, of_site, of_own_play) == []
+
+
 @pytest.mark.parametrize(
     "unit",
     [
@@ -179,14 +214,5 @@ class Watch(threading.Thread):
 )
 def test_a_changed_setting_rolls_through_the_ensemble_with_the_leader_last(unit):
     playbook, variables = CHANGES[unit]
-    leading, before, running = leader(unit), starts(unit), task()
-    with Watch(unit) as watch:
-        # A person's ansible.cfg may say free, which would not stop at the first member that fails.
-        run = THREE.play(playbook, variables=variables, ANSIBLE_STRATEGY="free")
-    assert run.status == 0, run.said
-    after = starts(unit)
-    assert all(after[name] > before[name] for name in NAMES)
-    assert max(NAMES, key=after.get) == leading
-    assert (watch.fewest, watch.asked > 10) == (2, True)
-    assert leader(unit)
-    assert task()["assignedTask"]["taskId"] == running["assignedTask"]["taskId"]
+    # A person's ansible.cfg may say free, which would not stop at the first member that fails.
+    roll(unit, playbook, variables=variables, ANSIBLE_STRATEGY="free")
