@@ -1,5 +1,5 @@
 ---
-# After plan.yml, for the operations: each component after those that it needs.
+# Operations import this after plan.yml. Each component follows the components that it needs.
 - name: Deploy ZooKeeper
   ansible.builtin.import_playbook: deploy_zookeeper.yml
 

@@ -13,7 +13,7 @@ description:
 options:
   _terms:
     description:
-      - A component, for the members that the plan changes. Or the name of another selection, followed by its arguments.
+      - A component selects the members that the plan changes. Any other name is a selection of the table in this plugin, and its arguments follow it.
     required: true
 """
 

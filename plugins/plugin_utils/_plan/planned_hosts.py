@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Select the hosts of a play by the rows of this command's plan, for the lookup `plan`."""
+"""The selections of the lookup `plan` that read the rows of this command's plan."""
 
 from __future__ import annotations
 
@@ -36,13 +36,13 @@ def find_rows(hostvars: Any, component: str = "") -> list[Row]:
 
 
 def list_members(hostvars: Any, _groups: Groups, component: str) -> list[str]:
-    """Return the members that the component's role changes. Those that change together come first, for a play with `serial`."""
+    """Return the members that the component's role changes. Starting members come first, because `serial` takes hosts in this sequence."""
     rows = [row for row in find_rows(hostvars, component) if find_phase(row) and row.turn not in OWN_PLAYS]
     return [row.host for row in sorted(rows, key=lambda row: find_phase(row) == ROLL)]
 
 
 def size_agent_batches(hostvars: Any, groups: Groups) -> list[int]:
-    """Return `serial` for the agents of list_members: all that start, and then the batches of mesos_slave_serial."""
+    """Return `serial` for the agents of list_members: the starting agents, and then the batches of mesos_slave_serial."""
     phases = {row.host: find_phase(row) for row in find_rows(hostvars, "mesos_slave")}
     hosts = list_members(hostvars, groups, "mesos_slave")
     rolling = [host for host in hosts if phases[host] == ROLL]

@@ -1,6 +1,6 @@
 ---
 # The one way in which members change, for playbooks and for a user's play. role_path is the component's role.
-# A playbook sets `_run_rollout`: `in_order` follows the plan, and `together` deploys all hosts of the play at once.
+# A playbook sets `_run_rollout`: `in_order` follows the plan, and `together` deploys all hosts of the play in one batch.
 - name: Follow the plan
   vars:
     _common_phase: "{{ 'start' if _common_together else __aurora_cluster_plan.phases[_common_role][inventory_hostname] }}"
