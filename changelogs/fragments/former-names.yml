@@ -3,7 +3,7 @@ breaking_changes:
   - The promise of compatibility is smaller. What the user pages of 1.5.0 teach keeps working, and stored data opens in every later release.
     ``docs/porting.md`` has the limits.
   - The internal module ``zookeeper_info`` is removed. Call the role ``zookeeper`` with the entry point ``look``, and read ``answer`` of the fact
-    ``aurora_cluster_zookeeper``.
+    ``aurora_cluster_zookeeper``. It is null if the server does not run.
   - The option ``units`` of the internal module ``component_units`` is removed. Use ``components``, or ``ansible.builtin.service_facts`` for units of your
     own.
   - The option ``together`` of the internal module ``route_info`` is removed. Use ``batches``.
@@ -15,7 +15,7 @@ removed_features:
     ``hosts_entries``. Use ``warn``.
   - The value ``on_conflict=replace`` is refused by the role ``hosts`` and the module ``hosts_file``. Use ``release``.
   - The entry point ``probe`` of the roles ``zookeeper``, ``mesos_master``, ``mesos_slave`` and ``aurora_scheduler`` is removed. Use ``look``. It makes no
-    groups such as ``zookeeper_seen_leader``, so use ``group_by`` with ``answer.mode`` of the fact ``aurora_cluster_ROLE``.
+    groups such as ``zookeeper_seen_leader``, so use ``group_by`` with ``aurora_cluster_ROLE.answer.mode | default('down')``.
   - The playbooks ``agents``, ``clients``, ``ensemble``, ``inventory``, ``look``, ``masters``, ``members``, ``programs``, ``save``, ``state``, ``unlimited``
     and ``whole`` are removed. Use ``site``, or another playbook that ``playbooks/README.md`` lists, such as ``plan``, ``status`` or ``backup``.
   - The filter ``cluster_table`` is removed. Use ``cluster_status``.
@@ -27,4 +27,3 @@ removed_features:
     ``machines_without_address``, ``renamed``, ``restored``, ``scheduler_addresses``, ``scheduler_kind`` and ``unseen`` are removed. They served only the
     collection's playbooks, and have no replacement.
   - The module ``listening_ports_info`` is removed. Use ``listening`` of the module ``machine_info``.
-  - The options ``about`` and ``machine`` of the internal modules ``component_facts`` and ``component_files`` are removed. Use ``role``.

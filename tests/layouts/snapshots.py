@@ -88,7 +88,7 @@ def restore_files(machines: Machines, name: str, address: str, wanted: dict[str,
 
 
 def restore_snapshot(machines: Machines, name: str, address: str, snapshot: Snapshot) -> None:
-    """Each unit starts anew, so it has read its settings."""
+    """Each unit starts again, so it has read its settings."""
     run_command(machines, address, f"systemctl stop {shlex.join(list_running(machines, name))}")
     restore_files(machines, name, address, snapshot.files)
     run_command(machines, address, f"systemctl start {shlex.join(snapshot.running)} 2>/dev/null")

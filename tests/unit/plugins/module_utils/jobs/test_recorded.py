@@ -146,3 +146,9 @@ def test_an_archive_has_to_be_unpacked(form, tmp_path):
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-32"])
 def test_a_json_backup_is_read_as_an_editor_saved_it(encoding):
     assert saved.read('\r\n{"tasks": {}}'.encode(encoding)).jobs == []
+
+
+def test_the_error_for_a_damaged_backup_does_not_quote_its_jobs():
+    with pytest.raises(saved.NoBackup, match="can't decode byte 0xfc") as error:
+        saved.read(b'{"tasks": {"a": "--password=hunter2 \xfc"}}')
+    assert "hunter2" not in str(error.value)
