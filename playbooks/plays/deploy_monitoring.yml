@@ -1,7 +1,7 @@
 ---
 # After plan.yml. With `_run_all_exporters`, every machine's node exporter is checked.
 - name: Deploy the node exporters
-  hosts: "{{ 'aurora_cluster' if _run_all_exporters | default(false) else query('aurora.cluster.plan', 'lacking_exporter') }}"
+  hosts: "{{ 'aurora_cluster' if _run_all_exporters | default(false) else query('aurora.cluster.plan', 'exporters') }}"
   gather_facts: false
   strategy: ansible.builtin.linear
   become: true

@@ -127,6 +127,7 @@ class ActionModule(ComponentAction):
             "compare": self.compare_histories,
             "plan": self.make_plan,
             "batches": self.make_batches,
+            "pause": self.pause,
         }
         spec = {"role": {"required": True, "choices": [*COMPONENTS]}, "step": {"required": True, "choices": [*steps]}}
         _checked, given = self.validate_argument_spec(spec)
@@ -267,3 +268,8 @@ class ActionModule(ComponentAction):
         facts = plain(self._templar.template(task_vars["__aurora_cluster_plan"])["rows"])
         rows = read_rows(fact for fact in facts if fact["component"] == role)
         return {"batches": list_batches(rows, task_vars["hostvars"], serial)}
+
+    def pause(self, _role: str, task_vars: Values) -> Values:
+        """Ansible's module pause does not work with the strategy free, and wait_for would need a connection."""
+        time.sleep(int(self._templar.template(task_vars["aurora_cluster_pause_between_members"])))
+        return {}

@@ -23,9 +23,9 @@ options:
       - V(first_start) decides without a plan whether a ZooKeeper ensemble is new.
       - V(compare) fails if a ZooKeeper server may have another history than the servers outside the run.
       - V(plan) makes the plan.
-      - V(batches) divides the members into batches, also by the plan of a playbook.
+      - V(batches) divides the members into batches, also by the plan of a playbook. V(pause) waits after a batch.
     type: str
-    choices: [check, look, peer, first_start, compare, plan, batches]
+    choices: [check, look, peer, first_start, compare, plan, batches, pause]
     required: true
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes

@@ -10,7 +10,10 @@ from typing import Any
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import setting
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.batches import split_batches
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_of_plays import list_acl_hosts
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_of_plays import (
+    hosts_needing_exporter,
+    list_acl_hosts,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import PLAN
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rollout import ROLL, find_phase
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import (
@@ -71,6 +74,15 @@ def list_stopping(hostvars: Any, _groups: Groups, component: str) -> list[str]:
 
 def list_lacking_programs(hostvars: Any, _groups: Groups) -> list[str]:
     return list(dict.fromkeys(row.host for row in find_rows(hostvars) if row.state in LACKING))
+
+
+def list_exporter_hosts(hostvars: Any, groups: Groups) -> list[str]:
+    """Return the machines that lack a node exporter.
+
+    Ansible ends a run when all hosts of a play have failed. So the changing monitors come along, and one broken machine does not block them.
+    """
+    lacking = hosts_needing_exporter(hostvars, groups)
+    return list(dict.fromkeys(lacking + list_members(hostvars, groups, "cluster_monitoring"))) if lacking else []
 
 
 def list_unchanged_acl_hosts(hostvars: Any, groups: Groups) -> list[str]:

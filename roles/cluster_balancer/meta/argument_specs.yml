@@ -94,7 +94,7 @@ argument_specs:
         description: The addresses or networks of proxies in front, whose C(X-Forwarded-For) and C(X-Forwarded-Proto) are trusted.
         type: list
         elements: str
-        default: []
+        # With a default here, Ansible would refuse a list whose items are all commented out.
       cluster_balancer_access_log:
         description: Whether each request is logged in the journal.
         type: bool

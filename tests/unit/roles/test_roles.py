@@ -9,7 +9,10 @@ from pathlib import Path
 import pytest
 import yaml
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import find_problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import read_role_files
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import load_roles
 
 ROLES_DIR = Path(__file__).parents[3] / "roles"
 ROLES = sorted(path.name for path in ROLES_DIR.iterdir() if path.is_dir())
@@ -160,3 +163,16 @@ def test_every_internal_task_file_is_used():
     names = {path: path.relative_to(ROLES_DIR).with_suffix("").as_posix().partition("/tasks/")[2] for path in internal}
     used = r"{0}\.yml|tasks_from: {0}\n|'(\S+/)?{1}(\.yml)?'"  # the last is a part of a computed name
     assert [path for path, name in names.items() if not re.search(used.format(name, path.stem), text)] == []
+
+
+@pytest.mark.parametrize("role", COMPONENTS)
+@pytest.mark.parametrize("value", [None, "", " yes ", "a, b", 0, 1.5, False, [], ["a"], {}], ids=repr)
+def test_ansible_accepts_what_preflight_accepts(role, value):
+    """A play with `roles:` validates the variables again, after earlier plays have changed machines."""
+    known = load_roles()
+    accepted = {
+        name: option for name, option in entry_points(role)["main"].items() if not find_problems(name, value, known)
+    }
+    if not value:
+        accepted.pop("cluster_balancer_addresses", None)  # the balancers' own check refuses it
+    assert ArgumentSpecValidator(accepted).validate(dict.fromkeys(accepted, value)).error_messages == []

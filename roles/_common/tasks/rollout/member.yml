@@ -5,28 +5,21 @@
     _common_steps: "{{ __aurora_cluster_plan.steps[_common_role][inventory_hostname] | default({}) }}"
     _common_entry: "{{ 'restart' if _common_role in __aurora_cluster_plan.restarted else '_deploy' }}"
     _common_member_file: "{{ '../_common/tasks/rollout/ensemble_member' if _common_steps else 'tasks/' ~ _common_entry }}.yml"
-    _common_is_checked: "{{ _run_rollout is defined and _common_phase != 'start' }}"
+    _common_is_alone: "{{ _run_rollout is defined and _common_batch | default([]) | length == 1 }}"
   block:
     - name: Update the member
       ansible.builtin.include_tasks: "{{ role_path }}/{{ _common_member_file }}"
-      when: not _common_is_checked
+      when: not _common_is_alone
 
     # If this member becomes unreachable, the waiting members must stay in the play, so that check_batches.yml can end the whole run.
     - name: Update the member while the others wait
       ansible.builtin.include_tasks:
         file: "{{ role_path }}/{{ _common_member_file }}"
         apply: {any_errors_fatal: false}
-      when: _common_is_checked
+      when: _common_is_alone
 
-    # The module pause does not work with the strategy free.
     - name: Pause before the next batch
-      ansible.builtin.wait_for:
-        timeout: "{{ aurora_cluster_pause_between_members }}"
-      delegate_to: localhost
-      vars:
-        ansible_connection: local
-        ansible_python_interpreter: "{{ ansible_playbook_python }}"
-        ansible_become: false
+      aurora.cluster.role_plan: {role: "{{ _common_role }}", step: pause}
       run_once: "{{ _common_in_step }}"
       when: aurora_cluster_pause_between_members | default(0) | int > 0 and _common_phase != 'start' and not ansible_check_mode
   rescue:
