@@ -258,6 +258,28 @@ def test_admin_calls(run, double):
     )
 
 
+@pytest.mark.parametrize(
+    ("codes", "expected", "last_line"),
+    [
+        ((0, 0, 0), 0, ""),
+        ((7, 0, 0), 4, "The command failed on 1 of 3 instances\n"),
+        ((0, 1, 1), 4, "The command failed on 2 of 3 instances\n"),
+        ((1, 255, 0), 255, "1 of 3 hosts could not be reached over SSH\n"),
+    ],
+)
+def test_task_run_fails_if_any_instance_fails(run, double, monkeypatch, codes, expected, last_line):
+    double.answers["getTasksWithoutConfigs"] = {"tasks": [task(number, f"agent{number}") for number in range(3)]}
+
+    def ended(command, **_how):
+        code = 0 if "-G" in command else codes[int(command[-1][-1])]
+        return subprocess.CompletedProcess(command, code, "ran\n")
+
+    monkeypatch.setattr(subprocess, "run", ended)
+    code, out, err = run("task", "run", KEY, "check {{mesos.instance}}")
+    assert (code, out) == (expected, "agent0:  ran\nagent1:  ran\nagent2:  ran\n")
+    assert err.endswith(last_line)
+
+
 def test_task_by_ssh(run, double, monkeypatch):
     agent = {"decided": "ask", "code": 0, "output": "one\ntwo\n"}
     called, path = [], "/var/lib/mesos/slaves/*/frameworks/*/executors/thermos-t1/runs/latest"

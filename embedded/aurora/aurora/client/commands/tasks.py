@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from ..clusters import entry_of
-from ..exit_codes import BAD_CONFIG, BAD_PARAMETER, Exit, tell
+from ..exit_codes import BAD_CONFIG, BAD_PARAMETER, FAILED, Exit, tell
 from .command import LIVE, Command, Task, parse
 
 NO_SHELL = "This account is currently not available"  # what nologin says, the shell of roles such as www-data
@@ -84,10 +84,11 @@ def run(command: Command) -> None:
         return task["assignedTask"]["slaveHost"], done
 
     with concurrent.futures.ThreadPoolExecutor(command.options.threads) as pool:
-        closed, shut_out = 0, False
+        closed, failed, shut_out = 0, 0, False
         for host, done in pool.map(one, tasks):
             print(*(f"{host}:  {line}" for line in done.stdout.splitlines()), sep="\n", flush=True)
             if done.returncode not in (0, 255):
+                failed += 1
                 tell(f"The command exited with code {done.returncode} on {host}")
             without_shell = done.returncode != 0 and NO_SHELL in done.stdout
             closed += done.returncode == 255 or without_shell  # the first is of ssh itself
@@ -96,6 +97,8 @@ def run(command: Command) -> None:
         user = command.options.ssh_user or command.job["role"]
         remedy = f". Login as {user} was denied. {advise_on_login(command)}" if shut_out else ""
         raise Exit(255, f"{closed} of {len(tasks)} hosts could not be reached over SSH{remedy}")
+    if failed:
+        raise Exit(FAILED, f"The command failed on {failed} of {len(tasks)} instances")
 
 
 def ssh(command: Command) -> None:
