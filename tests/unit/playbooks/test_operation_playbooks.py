@@ -151,7 +151,7 @@ def test_nothing_to_remove_is_a_note(tmp_path, arguments):
 def test_a_new_member_is_made_known_whichever_component_a_tag_names():
     """An agent that was deployed with --tags mesos_slave did not start, or no other machine could resolve its name."""
     plays = yaml.safe_load((ROOT / "playbooks/site.yml").read_text())
-    [hosts] = [play for play in plays if play["ansible.builtin.import_playbook"] == "hosts.yml"]
+    [hosts] = [play for play in plays if play.get("ansible.builtin.import_playbook") == "hosts.yml"]
     assert {"zookeeper", "mesos_master", "mesos_slave", "aurora_scheduler", "devtools"} <= {*hosts["tags"]}
 
 
