@@ -133,9 +133,7 @@
   vars: *proxy
   tasks: &turn
     - name: Check the earlier batches
-      ansible.builtin.import_role:
-        name: aurora.cluster._common
-        tasks_from: rollout/check_batches
+      ansible.builtin.import_tasks: ../roles/_common/tasks/rollout/check_batches.yml
 
     - name: Stop here in check mode
       ansible.builtin.meta: end_play

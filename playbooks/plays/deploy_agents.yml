@@ -23,9 +23,7 @@
   vars: {_run_rollout: in_order}
   pre_tasks:
     - name: Check the earlier batches
-      ansible.builtin.import_role:
-        name: aurora.cluster._common
-        tasks_from: rollout/check_batches
+      ansible.builtin.import_tasks: ../../roles/_common/tasks/rollout/check_batches.yml
 
     - name: Drain the agent and discard its registration
       ansible.builtin.include_role:

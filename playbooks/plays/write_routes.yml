@@ -9,8 +9,6 @@
   become: true
   tasks:
     - name: Write the files that need no restart
-      ansible.builtin.import_role:
-        name: aurora.cluster._common
-        tasks_from: rollout/write
+      ansible.builtin.import_tasks: ../../roles/_common/tasks/rollout/write.yml
       vars:
         _common_role: mesos_slave

@@ -85,8 +85,15 @@ def test_each_playbook_is_read_as_far_as_the_message():
 
 
 @pytest.mark.ansible
-@pytest.mark.parametrize("entry", ["main", "configure"])
-def test_a_role_in_another_playbook_gives_the_message(tmp_path, entry):
+@pytest.mark.parametrize(
+    ("entry", "message"),
+    [
+        ("main", "requires ansible-core 2.19 or later"),
+        # 2.14 drops the folder of a tasks_from, and stops before any code of ours runs. The words are Ansible's.
+        ("configure", "Collection aurora.cluster does not support Ansible version 2.14.18"),
+    ],
+)
+def test_a_role_in_another_playbook_gives_the_message(tmp_path, entry, message):
     (tmp_path / "inventory.yml").write_text(INVENTORY)
     (tmp_path / "own.yml").write_text(
         f"- {{hosts: all, gather_facts: false, tasks: [import_role: {{name: aurora.cluster.zookeeper, tasks_from: {entry}}}]}}"
@@ -103,4 +110,5 @@ def test_a_role_in_another_playbook_gives_the_message(tmp_path, entry):
     done = subprocess.run(
         command, cwd=ROOT, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False
     )
-    assert "requires ansible-core 2.19 or later" in " ".join((done.stdout + done.stderr).split())
+    assert done.returncode != 0
+    assert message in " ".join((done.stdout + done.stderr).split())
