@@ -112,6 +112,7 @@ MESSAGES_OF_OTHER_PROGRAMS = {
     "Failed to read status updates file",
     "Cannot assign requested address",  # the C library
     "Configuration change not permitted",
+    "'utf-8' codec can't decode byte",  # Python, in Ansible's modules
     "UnsatisfiedLinkError: no mesos in java.library.path",  # Java
     "Could not reserve enough space for object heap",
 }
