@@ -22,6 +22,9 @@ aurora_cluster:
     ansible_control_path_dir: "{{ instances_local_directory }}/control"
     ansible_python_interpreter: /usr/bin/python3
     instances_local_cpus: 1.0
+    # Each set has its own secrets, which go with its machines. A set that an earlier release made keeps those beside this file.
+    aurora_cluster_secrets_directory: "{{ inventory_dir ~ '/.secrets' if (instances_local_directory ~ '/machines') is ansible.builtin.exists
+      and (instances_local_directory ~ '/secrets') is not ansible.builtin.exists else instances_local_directory ~ '/secrets' }}"
     # Where links on pages lead. This computer knows only the names of the usual set. A set that an earlier release made keeps its names.
     mesos_master_hostname: &reached_at "{{ ansible_host if instances_local_cluster != 'aurora'
       and (instances_local_directory ~ '/named-by-address') is ansible.builtin.exists else inventory_hostname }}"

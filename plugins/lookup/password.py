@@ -43,6 +43,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_repor
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import is_first_time, warn
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security import vault
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.directory import find_directory
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import PASSWORD_NAME, PASSWORDS, Secrets
 
 
@@ -70,7 +71,7 @@ class LookupModule(Lookup):
         if not (directory or inventory):
             raise AnsibleUndefinedVariable("This host has neither inventory_dir nor aurora_cluster_secrets_directory")
         try:
-            store = Secrets(directory or f"{inventory}/.secrets", encrypt=bool(read(known, vault.SETTING)))
+            store = Secrets(find_directory(directory, inventory), encrypt=bool(read(known, vault.SETTING)))
             return [read_password(store, str(name)) for name in terms]
         except (OSError, TypeError, ValueError) as error:
             raise AnsibleError(f"Cannot load the password {', '.join(map(str, terms))}: {error}") from error

@@ -21,6 +21,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._secret_files impor
     holds_secrets,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import cluster_name
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.directory import find_directory
 
 
 def make_real(path: str) -> str:
@@ -97,7 +98,7 @@ def build_reach(sources: list[str], named: list[str], task_vars: Mapping[str, An
     hostvars, groups = task_vars["hostvars"], task_vars["groups"]
     own = hostvars[task_vars["inventory_hostname"]]
     secrets = [own.get(name) for name in ("aurora_cluster_secrets_directory", "client_settings_directory")]
-    secrets.append(f"{own.get('inventory_dir') or '.'}/.secrets")  # it may be a link
+    secrets.append(find_directory("", own.get("inventory_dir")))  # it may be a link
     vaults = [*(context.CLIARGS.get("vault_ids") or ()), *constants.DEFAULT_VAULT_IDENTITY_LIST]
     secrets += [vault.split("@", 1)[-1] for vault in vaults]
     secrets += [*(context.CLIARGS.get("vault_password_files") or ()), constants.DEFAULT_VAULT_PASSWORD_FILE]

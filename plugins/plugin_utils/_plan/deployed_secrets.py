@@ -25,6 +25,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import warn
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security import vault
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.directory import find_directory
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import PASSWORDS, Secrets
 
 Groups = Mapping[str, list[str]]
@@ -251,10 +252,11 @@ def compare_teams(
 
 
 def _read_source(variables: Mapping[str, Any]) -> dict[str, Any]:
-    beside_inventory = os.path.join(variables.get("inventory_dir") or ".", ".secrets")
+    named = variables.get("aurora_cluster_secrets_directory")
     return {
         "level": variables.get("aurora_cluster_security", "none"),
-        "directory": variables.get("aurora_cluster_secrets_directory") or beside_inventory,
+        "directory": find_directory(named, variables.get("inventory_dir")),
+        "is_named": bool(named),
         "given": variables.get("aurora_cluster_secrets"),
         "replacing": False,
     }

@@ -21,6 +21,12 @@
     creates: "{{ instances_local_directory }}/machines" # Ansible's ssh may have made the directory itself
   register: __instances_local_new
 
+# It tells the sample inventories that this set has secrets of its own, so it comes before the machines.
+- name: Create the secrets directory of a new set
+  ansible.builtin.command:
+    argv: [install, --directory, --mode=0700, "{{ instances_local_directory }}/secrets"]
+    creates: "{{ instances_local_directory }}/machines"
+
 # Ansible's ssh or a build may have made them under a strict umask. Directories other than the defaults are the user's.
 - name: Let the package cache enter its parent directories
   ansible.builtin.file:

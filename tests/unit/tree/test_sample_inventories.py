@@ -60,6 +60,26 @@ def test_links_of_a_second_set_lead_there_and_a_set_of_an_earlier_release_keeps_
     assert "msg: true\n" in say(inventory, asked, cluster, instances_local_directory=str(tmp_path)).lower()
 
 
+@pytest.mark.parametrize(
+    ("inventory", "contents", "is_own"),
+    [
+        ("local.yml", [], True),
+        ("local.yml", ["machines", "secrets"], True),
+        ("local.yml", ["machines", "named-by-address"], False),
+        ("one.yml", ["machines", "secrets"], True),
+        ("one.yml", ["machines"], False),
+    ],
+)
+def test_a_new_set_has_its_own_secrets_and_a_set_of_an_earlier_release_keeps_its_secrets(
+    tmp_path, inventory, contents, is_own
+):
+    for name in contents:
+        (tmp_path / name).mkdir()
+    asked = '{{ hostvars[groups["zookeeper"][0]].aurora_cluster_secrets_directory }}'
+    wanted = tmp_path / "secrets" if is_own else ROOT / "inventory/.secrets"
+    assert f"msg: {wanted}\n" in say(inventory, asked, "blue", instances_local_directory=str(tmp_path))
+
+
 def marker() -> str:
     """Return what the role makes in the directory of a new set only."""
     tasks = yaml.safe_load((ROOT / "roles/instances_local/tasks/_cache.yml").read_text())
