@@ -55,21 +55,18 @@ def test_the_plan_agrees_with_the_role(cluster):
 
 
 @pytest.mark.operation
-@pytest.mark.xdist_group("another block")
+@pytest.mark.xdist_group("no names")
 @pytest.mark.parametrize("cluster", [Layout("one machine")], indirect=True, ids=str)
-def test_the_firewall_goes_only_with_the_block_of_the_cluster(cluster):
+def test_the_firewall_stays_when_the_names_go(cluster):
     def play(playbook, *options):
         done = cluster.play(playbook, Run(), *options)
         assert done.returncode == 0, done.stdout[-3000:] + done.stderr
         return done.stdout
 
     inventory = yaml.safe_load(cluster.inventory.read_text())
-    inventory["all"]["vars"].update(
-        firewall_enabled=True, firewall_admin_cidrs=["192.0.2.254"], hosts_block="{{ 'own' }}"
-    )
+    inventory["all"]["vars"].update(firewall_enabled=True, firewall_admin_cidrs=["192.0.2.254"])
     cluster.inventory.write_text(yaml.safe_dump(inventory))
-    for options in ((), ("-e", "hosts_block=own")):
-        play("hosts")
-        said = play("hosts_absent", "-e", "hosts_block=old")
-        assert "The firewall stays, because old (hosts_block) is not the cluster's block, own." in said
-        assert re.search(r"Remove the firewall files\] \*+\nchanged", play("hosts_absent", *options))
+    play("hosts")
+    assert "changed=1" in play("hosts_absent")
+    assert "changed=0" in play("firewall")
+    assert re.search(r"Remove the firewall files\] \*+\nchanged", play("firewall", "-e", "firewall_enabled=false"))

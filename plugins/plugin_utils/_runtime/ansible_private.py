@@ -129,18 +129,6 @@ def read_hosts_once(value: Any) -> Any:
     return view
 
 
-def hide_extra_variable(hostvars: Any, name: str) -> Any:
-    """Return hostvars as if -e had not set this variable."""
-    try:
-        view, manager = copy.copy(hostvars), copy.copy(hostvars._variable_manager)
-        manager._extra_vars = {key: value for key, value in manager._extra_vars.items() if key != name}
-    except AttributeError:
-        raise _make_error(f"read the inventory's value of {name}") from None
-    view._variable_manager = manager
-    vars(view).pop("raw_get", None)  # the cache of read_hosts_once still has the variable
-    return view
-
-
 def find_playbook_path(name: str) -> str | None:
     """Return the file of a playbook that the command line names, or None if that is unknown."""
     if find_playbook is None:

@@ -11,7 +11,6 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.vars.hostvars import HostVars
 from ansible.vars.manager import VariableManager
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import guarded
-from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import hide_extra_variable
 
 
 @pytest.fixture
@@ -30,9 +29,3 @@ def test_each_call_reads_each_host_once(hostvars):
     assert (list_racks(hostvars), manager.get_vars.call_count) == (["a", "b", "a"], 2)
     manager.set_nonpersistent_facts("a", {"rack": "new"})
     assert list_racks(hostvars) == ["new", "b", "new"]
-
-
-def test_a_filter_can_still_read_the_value_behind_an_extra_variable(hostvars):
-    hostvars._variable_manager._extra_vars = {"rack": "extra"}
-    read_both = guarded("both", lambda given: (given["a"]["rack"], hide_extra_variable(given, "rack")["a"]["rack"]))
-    assert read_both(hostvars) == ("extra", "a")
