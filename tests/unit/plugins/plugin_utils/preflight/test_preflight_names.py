@@ -49,16 +49,15 @@ def test_no_address_is_needed(variables, switch):
             {"hosts_manage": False, "firewall_enabled": True},
             "no address is configured, but one is required for firewall_enabled",
         ),
-        (
-            {},
-            {"hosts_manage": False, "aurora_cluster_security": "tls"},
-            "no address is configured, but one is required for aurora_cluster_security: tls",
-        ),
     ],
 )
 def test_what_still_needs_an_address(variables, everywhere, said):
     (line,) = problems_of(variables, everywhere)
     assert line.startswith(f"host mesos-slave1: {said}")
+
+
+def test_tls_needs_no_address():
+    assert problems_of({}, {"hosts_manage": False, "aurora_cluster_security": "tls"}) == []
 
 
 @pytest.mark.parametrize("variables", [{}, {"ansible_host": "agent1.example.org"}])
