@@ -95,7 +95,7 @@ def look(directory, serves=False, deployed=None):
         "files": {},
         "wanted": {},
         "ask": None,
-        **{name: [] for name in ("foreign", "needed", "unwelcome", "packages", "archives")},
+        **{name: [] for name in ("foreign", "needed", "packages", "archives")},
     }
     return see(lambda _command: (0, f"ActiveState={'active' if serves else 'activating'}\n", ""), params)
 

@@ -84,7 +84,6 @@ def _add_daemons(run: look.Run, params: dict, seen: dict) -> None:
     expired = {path for path, end in seen["certificates"].items() if end < time.time()}
     for daemon in params["daemons"]:
         seen["daemons"][daemon["unit"]]["expired"] = sorted(expired.intersection(daemon["files"]))
-    seen["running"] = [unit for unit in params["unwelcome"] if run(["systemctl", "is-active", unit])[0] == 0]
     seen["units"] = look.our_units()
     seen["problems"] += missing_settings.without_settings(params, seen)
     seen["unwanted"] = look.unwanted_units(params["component"], seen["daemons"])

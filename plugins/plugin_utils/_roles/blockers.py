@@ -84,7 +84,7 @@ def list_replaced_settings(about: Mapping[str, Any]) -> list[str]:
 def find_blockers(about: Mapping[str, Any], seen: Mapping[str, Any]) -> list[str]:
     """Return an error for each thing on the machine that the role's description of a component does not allow."""
     found = list(about.get("errors", []))
-    found += [need["error"] for need in about.get("needs", []) if need["name"] in (*seen["missing"], *seen["running"])]
+    found += [need["error"] for need in about.get("needs", []) if need["name"] in seen["missing"]]
     if about.get("wrapper") and (lost := lost_settings(about["component"], about["wrapper"], seen["foreign"])):
         found.append(lost)
     return found

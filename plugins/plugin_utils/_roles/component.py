@@ -156,12 +156,10 @@ class Component:
         if "settings" in self.about:
             settings = self.about["settings"]
             options["settings"] = {**settings, "names": [*settings["names"], "security"]}
-        needs = self.about.get("needs", [])
         return {
             **options,
             "claim": self.claim(),
-            "needed": [need["name"] for need in needs if need["name"].startswith("/")],
-            "unwelcome": [need["name"] for need in needs if not need["name"].startswith("/")],
+            "needed": [need["name"] for need in self.about.get("needs", [])],
             "daemons": [
                 {
                     "unit": daemon["unit"],

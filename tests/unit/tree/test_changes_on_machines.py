@@ -64,6 +64,7 @@ TASKS = {
     "roles/_common/tasks/state/save.yml": (2, NAMED),
     "roles/_common/tasks/state/restore.yml": (2, STATE),
     "roles/_common/tasks/daemon/uninstall.yml": (1, "only if the fact ownership says that the component was deployed"),
+    "roles/aurora_scheduler/tasks/install.yml": (1, "masks only a unit that does not exist yet"),
     "roles/aurora_scheduler/tasks/uninstall.yml": (
         2,
         f"only if the fact ownership says that the component was deployed; {NAMED}",

@@ -63,14 +63,8 @@ def test_what_a_person_set_is_named_with_what_to_do_and_not_shown(tmp_path, file
     assert "secret" not in said
 
 
-def test_a_missing_file_and_a_unit_that_runs_are_told():
-    about = {
-        "needs": [
-            {"name": "/opt/jdk/bin/java", "error": "no java"},
-            {"name": "nginx.service", "error": "nginx runs"},
-            {"name": "other.service", "error": "other runs"},
-        ]
-    }
-    seen = {"missing": ["/opt/jdk/bin/java"], "running": ["nginx.service"], "foreign": []}
-    assert find_blockers(about, seen) == ["no java", "nginx runs"]
-    assert find_blockers(about, {**seen, "missing": [], "running": []}) == []
+def test_a_missing_file_is_told():
+    about = {"needs": [{"name": "/opt/jdk/bin/java", "error": "no java"}]}
+    seen = {"missing": ["/opt/jdk/bin/java"], "foreign": []}
+    assert find_blockers(about, seen) == ["no java"]
+    assert find_blockers(about, {**seen, "missing": []}) == []
