@@ -246,7 +246,7 @@ def test_reason_of_waiting(server, scheduler):
     }
     scheduler.place([offer(cpus=0.01)])
     (reason,) = server.result("getPendingReason", query={"jobKeys": [KEY]})["reasons"]
-    assert reason == {"taskId": name, "reason": "Insufficient: cpus"}
+    assert reason == {"taskId": name, "reason": "Insufficient: CPU (more than the capacity of any agent)"}
     launch(scheduler)
     assert server.result("getPendingReason", query={}) == {"reasons": []}
 
@@ -326,7 +326,12 @@ def test_pages_that_others_tools_read(server, scheduler):
 
     scheduler.place([offer("h2", cpus=0.01)])
     (name,) = scheduler.store.tasks
-    waits = {"name": "www-data/prod/hello", "taskIds": [name], "penaltyMs": 0, "reason": "[Insufficient: cpus]"}
+    waits = {
+        "name": "www-data/prod/hello",
+        "taskIds": [name],
+        "penaltyMs": 0,
+        "reason": "[Insufficient: CPU (more than the capacity of any agent)]",
+    }
     assert page("pendingtasks") == [waits]
     launch(scheduler)
     server.call("drainHosts", hosts={"hostNames": ["h1"]})

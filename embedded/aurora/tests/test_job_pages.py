@@ -1,16 +1,22 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the scheduler's pages say about health, failures, updates, cron jobs and quotas. test_pages has the browser."""
 
+import re
+import time
+import urllib.parse
+import urllib.request
+
 import jinja2
 import pytest
+from aurora.scheduler.agent_sizes import AgentSizes
 from conftest import get
 from test_pages import HOSTILE, text_of
 from test_quotas import make_cron, ok, set_quota
-from test_scheduler import report
+from test_scheduler import SERVICE, offer, report
 from test_update_calls import request, web  # noqa: F401 - a fixture
 from test_update_history import fail, roll
 
-WEB = "/www-data/prod/web"
+WEB, ONCE = "/www-data/prod/web", "/www-data/prod/once"
 
 
 @pytest.fixture
@@ -31,9 +37,9 @@ def read_summary(page):
     return text_of(page.partition("<main>")[2].partition("</section>")[0]).strip()
 
 
-def test_job_begins_with_its_health_and_has_its_json_folded(fetch):
+def test_job_begins_with_its_state_and_has_its_json_folded(fetch):
     page = fetch(WEB)
-    assert read_summary(page) == "3 of 3 instances are healthy Resources 3 × 0.1 CPU, 32 MB of memory, 16 MB of disk"  # noqa: RUF001
+    assert read_summary(page) == "3 of 3 instances are running Resources 3 × 0.1 CPU, 32 MB of memory, 16 MB of disk"  # noqa: RUF001
     assert "isService" not in page.partition('<details id="json">')[0]
 
 
@@ -41,7 +47,7 @@ def test_job_shows_the_progress_of_an_update(fetch, web):  # noqa: F811
     web.result("startJobUpdate", request=request("echo bye", 4))
     web.turn(4)
     assert read_summary(fetch(WEB)).startswith(
-        "2 of 4 instances are healthy Update ROLLING_FORWARD · 1 of 4 instances updated"
+        "2 of 4 instances are running Update ROLLING_FORWARD · 1 of 4 instances updated"
     )
 
 
@@ -87,3 +93,86 @@ def test_cron_jobs_show_their_next_run_and_roles_their_quota(fetch, web):  # noq
         assert "www-data 2 of 4 core(s) 64 of 1024 MB 32 of 1024 MB" in shown
     assert "shop 0 of 4 core(s)" in text_of(fetch("/shop"))
     fetch("/shop/prod", 404)
+
+
+def end(web, instance, state, message=None):  # noqa: F811
+    job = {"role": "www-data", "environment": "prod", "name": "once"}
+    (task,) = [t for t in web.scheduler.tasks("RUNNING", job=job) if t["assignedTask"]["instanceId"] == instance]
+    time.sleep(0.002)  # events have milliseconds
+    web.scheduler.update({"task_id": {"value": task["assignedTask"]["taskId"]}, "state": state, "message": message})
+    time.sleep(0.002)
+
+
+def start_once(web, instances):  # noqa: F811
+    web.scheduler.create({**SERVICE, "job": {**SERVICE["job"], "name": "once"}, "isService": False}, instances)
+    web.turn(1)
+
+
+def test_instances_that_have_ended_count_while_their_run_goes_on(fetch, web):  # noqa: F811
+    start_once(web, 3)
+    end(web, 2, "TASK_FINISHED")
+    assert '<h2 class="good">2 of 3 instances are running, 1 finished</h2>' in fetch(ONCE)
+    end(web, 1, "TASK_FAILED")
+    assert '<h2 class="warn">1 of 3 instances is running, 1 finished</h2>' in fetch(ONCE)
+    end(web, 0, "TASK_LOST")
+    web.turn(1)
+    assert "1 of 3 instances is running" in fetch(ONCE)
+    end(web, 0, "TASK_FINISHED")
+    start_once(web, 1)
+    assert '<h2 class="good">1 of 1 instances is running</h2>' in fetch(ONCE)
+
+
+def test_job_shows_its_last_success_beside_an_older_failure(fetch, web):  # noqa: F811
+    for state in ("TASK_FAILED", "TASK_FINISHED"):
+        assert state == "TASK_FAILED" or "Last success" not in fetch(ONCE)
+        start_once(web, 1)
+        end(web, 0, state)
+    assert re.search("Last success Instance 0 · .* Last failure Instance 0", read_summary(fetch(ONCE)))
+
+
+def test_memory_event_has_the_limit_of_the_job_and_no_counters(fetch, web):  # noqa: F811
+    start_once(web, 1)
+    end(
+        web,
+        0,
+        "TASK_FAILED",
+        "Memory limit exceeded: Requested: 80MB Maximum Used: 80MB\n\nMEMORY STATISTICS: \ncache 0",
+    )
+    shown = text_of(fetch(ONCE))
+    assert "FAILED Out of memory: the task needed more than the job's limit of 32 MB" in shown
+    assert "80MB" not in shown
+    assert "cache 0" not in shown
+
+
+def test_rollback_counts_the_instances_that_it_changed(fetch, web):  # noqa: F811
+    key = fail(web, "no")
+    web.turn(20)
+    assert "ROLLED_BACK · 1 of 3 instances rolled back" in read_summary(fetch(f"{WEB}/update/{key['id']}"))
+
+
+@pytest.mark.parametrize("path", [f"/example{WEB}", f"{WEB}/0", f"/example{WEB}/0"])
+def test_key_with_cluster_or_instance_leads_to_the_job(fetch, web, path):  # noqa: F811
+    with urllib.request.urlopen(f"{web.url}/scheduler{path}") as answer:
+        assert answer.url == f"{web.url}/scheduler{WEB}"
+
+
+def test_error_is_a_page_for_a_browser_with_a_way_back(fetch, web):  # noqa: F811
+    path = f"{WEB}/update/{urllib.parse.quote(HOSTILE)}"
+    status, page, _headers = get(f"{web.url}/scheduler{path}", headers={"Accept": "text/html"})
+    assert (status, HOSTILE in page) == (404, False)
+    assert f"Update {HOSTILE} of www-data/prod/web is unknown" in text_of(page)
+    assert f'href="/scheduler{WEB}"' in page
+    assert fetch(path, 404).startswith("Update ")
+
+
+def test_task_that_no_agent_could_hold_says_so(fetch, web):  # noqa: F811
+    scheduler = web.scheduler
+    scheduler.sizes = AgentSizes(scheduler)
+    for name, ram in (("fits", 150), ("huge", 900_000)):
+        resources = [{"numCpus": 0.1}, {"ramMb": ram}, {"diskMb": 1}]
+        scheduler.create({**SERVICE, "job": {**SERVICE["job"], "name": name}, "resources": resources}, 1)
+    scheduler.place([offer("h2", mem=100)])
+    assert "capacity of any" not in fetch("/www-data/prod/huge")  # h1 has tasks, and its size is unknown
+    scheduler.place([offer("h1", mem=100)])
+    assert "Waiting Insufficient: RAM Resources" in read_summary(fetch("/www-data/prod/fits"))
+    assert "Insufficient: RAM (more than the capacity of any agent)" in fetch("/www-data/prod/huge")

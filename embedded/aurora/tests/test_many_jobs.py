@@ -320,7 +320,7 @@ def test_tasks_that_find_no_agent_fail_the_job_with_the_reason(many):
     many.plan()
     found = many.carry(timeout=-1)
     status, said = found["service www-data/prod/web"]
-    assert (status, "Insufficient: cpus" in said) == ("failed", True), said
+    assert (status, "Insufficient: CPU" in said) == ("failed", True), said
 
 
 @pytest.fixture

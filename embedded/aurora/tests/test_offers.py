@@ -38,7 +38,7 @@ def test_offer_gives_until_something_is_short():
     taken, _numbers = given.take({"cpus": 1.2, "mem": 100})
     assert [(r["name"], r["scalar"]["value"]) for r in taken] == [("cpus", 1.2), ("mem", 100)]
     assert given.vetoes([], {"cpus": 0.3}, 0) == []
-    short = ["Insufficient: cpus", "Insufficient: mem", "Insufficient: ports"]
+    short = ["Insufficient: CPU", "Insufficient: RAM", "Insufficient: ports"]
     assert given.vetoes([], {"cpus": 0.31, "mem": 5000}, 7) == short
 
 
@@ -55,7 +55,7 @@ def test_revocable_resources_are_left_alone():
     revocable = offer()
     for resource in revocable["resources"]:
         resource["revocable"] = {}
-    assert offers.Offer(revocable).vetoes([], {"cpus": 0.1}, 1) == ["Insufficient: cpus", "Insufficient: ports"]
+    assert offers.Offer(revocable).vetoes([], {"cpus": 0.1}, 1) == ["Insufficient: CPU", "Insufficient: ports"]
 
 
 def test_attributes_of_other_types_than_text_and_scalar_are_passed_over():

@@ -138,7 +138,7 @@ def test_filter_hides_the_rows_that_do_not_match(cluster, tmp_path):
     page = chromium(tmp_path, "--virtual-time-budget=1000", "--dump-dom", f"file://{tmp_path}/filtered.html")
     rows = re.findall(r'<tr data-key="([^"]*)"( hidden="")?', page)
     assert {key for key, hidden in rows if not hidden} == {"www-data/prod/fails"}
-    assert len(rows) == 7
+    assert len(rows) == 8
 
 
 def test_page_follows_what_changes(cluster, tmp_path):
@@ -165,8 +165,9 @@ def test_job_page_shows_configuration_and_reasons(cluster):
 
 
 def test_agents_page_shows_attributes_and_maintenance(cluster):
-    shown = text_of(get(f"{cluster.url}/agents")[1])
-    assert "Host Maintenance Attributes Tasks 127.0.0.3 NONE rack: r1; zone: z1 2 127.0.0.4 DRAINED rack: r9 0" in shown
+    page, size = get(f"{cluster.url}/agents")[1], "4 CPU, 4096 MB of memory, 4096 MB of disk"
+    assert f"127.0.0.3 NONE rack: r1; zone: z1 2 {size} 127.0.0.4 DRAINED rack: r9 0 {size}" in text_of(page)
+    assert '<a href="http://127.0.0.3:1338/main">' in page
 
 
 def test_observer_fills_in_ports_and_says_when_a_log_is_empty(cluster):

@@ -69,7 +69,7 @@ def test_only_a_lasting_want_of_resources_is_told(run, world, clock, monkeypatch
         world.scheduler, "place", lambda offers: place(offers if clock.now > offered else [offer(cpus=0.001)])
     )
     code, _out, err = run("job", "restart", "--watch-secs=0", *[f"--timeout={timeout}"] * bool(timeout), f"{KEY}/0")
-    assert (bool(code), "PENDING: Insufficient: cpus" in err) == (bool(timeout), told), err
+    assert (bool(code), "PENDING: Insufficient: CPU" in err) == (bool(timeout), told), err
 
 
 def test_out_of_memory_is_one_line_everywhere(run, clock):

@@ -446,7 +446,7 @@ def test_restart_does_not_call_back_what_is_being_killed(scheduler):
 
 def test_reason_of_waiting_goes_with_its_task(scheduler):
     scheduler.place([offer(cpus=0.01)])
-    assert [*scheduler.reasons.values()] == ["Insufficient: cpus"]
+    assert [*scheduler.reasons.values()] == ["Insufficient: CPU (more than the capacity of any agent)"]
     scheduler.stop_tasks(KEY, None, "KILLING")
     assert scheduler.reasons == {}
 

@@ -17,6 +17,7 @@ import jinja2
 log = logging.getLogger("http")
 LIMIT = 4 * 1024 * 1024  # of a request's body
 PATIENCE = 5  # seconds for whoever sends more
+HTML = "text/html; charset=utf-8"
 
 
 def templates(package):
@@ -32,11 +33,11 @@ def templates(package):
 
 
 class Problem(Exception):
-    """An answer other than 200: its status, a sentence, headers."""
+    """An answer other than 200: its status, a sentence, the path of a page that helps, headers."""
 
-    def __init__(self, status, sentence, **headers):
+    def __init__(self, status, sentence, back="", **headers):
         super().__init__(sentence)
-        self.status, self.headers = status, headers
+        self.status, self.back, self.headers = status, back, headers
 
 
 class Handler(http.server.BaseHTTPRequestHandler):
@@ -70,7 +71,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
             self.server.errors += 1
             self.close_connection = True
             with contextlib.suppress(ConnectionError):  # the client may have given up meanwhile
-                self.send(500, "Internal error; see the log for details.\n")
+                self.refuse(Problem(500, "Internal error; see the log for details."))
 
     do_HEAD = do_POST = do_GET
 
@@ -83,7 +84,13 @@ class Handler(http.server.BaseHTTPRequestHandler):
         return self.rfile.read(int(length))
 
     def refuse(self, problem):
-        self.send(problem.status, f"{problem}\n", **problem.headers)
+        if not self.is_browser():
+            return self.send(problem.status, f"{problem}\n", **problem.headers)
+        shown = {"status": http.HTTPStatus(problem.status), "cause": problem, "back": problem.back}
+        return self.send(problem.status, self.render("error.html", **shown), HTML, **problem.headers)
+
+    def is_browser(self):
+        return "text/html" in self.headers.get("Accept", "")
 
     def pass_over(self):
         """Read what is still being sent, for some seconds: a connection that is closed before would take the answer with it."""
@@ -110,8 +117,11 @@ class Handler(http.server.BaseHTTPRequestHandler):
     def send_json(self, value):
         self.send(200, json.dumps(value, indent=1) + "\n", "application/json")
 
+    def render(self, template, **values):
+        return self.templates.get_template(template).render(**values)
+
     def send_page(self, template, **values):
-        self.send(200, self.templates.get_template(template).render(**values), "text/html; charset=utf-8")
+        self.send(200, self.render(template, **values), HTML)
 
     def get_health(self, _parts):
         self.send(200, "OK")

@@ -60,6 +60,7 @@ CALLS = {
 class Api(web.Handler):
     program = None  # set by the program that serves
     home, templates = "scheduler", web.templates(__package__)
+    templates.globals["describe_event"] = pages.describe_event
 
     def check(self, head):
         program = self.program
@@ -177,24 +178,20 @@ class Api(web.Handler):
 
     def get_scheduler(self, where):
         """All jobs, those of a role or environment, one job, or one of its updates, by the length of the path."""
-        if len(where) > 3 and where[3:] != ["update"]:
-            return self.send_update(where[:3], "/".join(where[3:]).removeprefix("update/"))
-        where = where[:3]
-        kind = "jobs" if len(where) < 3 else "job"
+        cluster = self.program.flags.cluster_name
         with self.program.scheduler.lock:
-            shown = getattr(pages, kind)(self.program.scheduler, where)
-        parts = ["jobs", "active", "ended", "updates_of", "crons", *(["quotas"] if len(where) == 1 else [])]
-        if where and not any(shown.get(part) for part in parts):
-            raise web.Problem(404, "No such role or job")
-        return self.send_page(f"{kind}.html", cluster=self.program.flags.cluster_name, where=where, **shown)
-
-    def send_update(self, where: list[str], update_id: str) -> None:
-        with self.program.scheduler.lock:
-            shown = pages.update(self.program.scheduler, where, update_id)
-        if not shown:
-            job = "/".join(where)
-            raise web.Problem(404, f"Update {update_id} of {job} is unknown, or no longer kept. See /scheduler/{job}")
-        self.send_page("update.html", cluster=self.program.flags.cluster_name, **shown)
+            template, shown = pages.find(self.program.scheduler, where)
+        if shown:
+            return self.send_page(template, cluster=cluster, where=where[:3], **shown)
+        if where[0] == cluster:  # a key as the client takes it
+            raise web.Problem(302, "The address has no cluster", Location=pages.locate(where[1:]))
+        if len(where) == 4 and where[3].isdecimal():
+            raise web.Problem(302, "Instances are on the page of their job", Location=pages.locate(where[:3]))
+        if template == "update.html":
+            text = f"Update {where[-1]} of {'/'.join(where[:3])} is unknown, or no longer kept"
+            raise web.Problem(404, text, pages.locate(where[:3]))
+        text = f"No such role or job: {'/'.join(where[:3])}. The scheduler forgets a job some time after its end"
+        raise web.Problem(404, text, "/scheduler")
 
     def get_agents(self, _parts):
         with self.program.scheduler.lock:

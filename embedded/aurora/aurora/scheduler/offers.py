@@ -7,6 +7,7 @@ from .maintenance import CLOSED
 
 STARTING_AT_ONCE = 10  # executors of one agent; more would keep each other from registering with it in time
 SCALARS = {"cpus": "numCpus", "mem": "ramMb", "disk": "diskMb"}
+TITLES = {"cpus": "CPU", "mem": "RAM"}  # as upstream
 
 
 def wanted(config):
@@ -51,7 +52,7 @@ class Offer:
             reasons.append(f"Host is busy starting {self.starting} other tasks")
         left = {**self.left, "ports": len(self.ports)}
         needed = {**values, "ports": ports}
-        return reasons + [f"Insufficient: {n}" for n, v in needed.items() if v > left.get(n, 0) + 1e-6]
+        return reasons + [f"Insufficient: {TITLES.get(n, n)}" for n, v in needed.items() if v > left.get(n, 0) + 1e-6]
 
     def take(self, values, ports=0):
         """(Mesos resources of these values and so many ports, the ports' numbers)."""

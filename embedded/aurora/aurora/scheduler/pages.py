@@ -3,9 +3,10 @@
 
 import collections
 import json
+import urllib.parse
 from typing import Any
 
-from ..common.reasons import summarize_reason
+from ..common.reasons import OUT_OF_MEMORY, summarize_reason
 from ..common.states import ACTIVE, TERMINAL
 from . import maintenance, quota
 from .configs import AS_AURORA
@@ -24,6 +25,21 @@ def is_within(path: str, where: list[str]) -> bool:
     return path.split("/")[: len(where)] == where
 
 
+def locate(where: list[str]) -> str:
+    return urllib.parse.quote("/".join(["/scheduler", *where]), errors="surrogateescape")
+
+
+def find(scheduler: Any, where: list[str]) -> tuple[str, Fields | None]:
+    """Return the template for a path below /scheduler, and what it shows, or None if there is no such thing."""
+    if len(where) > 3 and where[3:] != ["update"]:
+        return "update.html", update(scheduler, where[:3], "/".join(where[3:]).removeprefix("update/"))
+    template, shown = (
+        ("jobs.html", jobs(scheduler, where)) if len(where) < 3 else ("job.html", job(scheduler, where[:3]))
+    )
+    parts = ["jobs", "active", "ended", "updates_of", "crons", *(["quotas"] if len(where) == 1 else [])]
+    return template, shown if not where or any(shown.get(part) for part in parts) else None
+
+
 def updates(scheduler, where):
     """Those of what is at [role, environment, name] or a part of it, the latest first. Only a job has its earlier ones."""
     query = dict(zip(("role", "environment", "name"), where, strict=False))
@@ -34,6 +50,7 @@ def describe_update(update: Fields) -> Fields:
     messages = [event["message"] for event in update["events"] if event.get("message")]
     back = any(event["status"] == "ROLLING_BACK" for event in update["events"])
     shown = {"path": path_of(update["job"]), "back": back, "going": update["status"] in GOING}
+    shown["changed"] = len({*update["done"]} & {*update.get("reverted", ())} if back else update["done"])
     return {**update, **shown, "message": messages[-1] if messages else ""}
 
 
@@ -94,10 +111,13 @@ def job(scheduler, where):
     for instance, config in sorted(configs.items()):
         groups[json.dumps(config)].append(instance)
     reasons = {scheduler.reasons.get(task["assignedTask"]["taskId"]) for task in active}
+    over = list_ended_instances(active, ended)
     return {
-        "healthy": sum(task["status"] == "RUNNING" for task in active),
-        "wanted": count_wanted(active, updates_of),
+        "running": sum(task["status"] == "RUNNING" for task in active),
+        "finished": sum(task["status"] == "FINISHED" for task in over),
+        "wanted": count_wanted(active + over, updates_of),
         "failure": find_failure(ended),
+        "success": max(filter(has_succeeded, ended), key=read_last_time, default=None),
         "waiting": sorted(filter(None, reasons)),
         "resources": collections.Counter(map(describe_resources, configs.values())).most_common(),
         "configurations": [describe_config(json.loads(text), instances) for text, instances in groups.items()],
@@ -110,9 +130,28 @@ def job(scheduler, where):
     }
 
 
-def count_wanted(active: list[Fields], updates_of: list[Fields]) -> int:
+def read_last_time(task: Fields) -> int:
+    return task["taskEvents"][-1]["timestamp"]
+
+
+def list_ended_instances(active: list[Fields], ended: list[Fields]) -> list[Fields]:
+    """Return the last task of each instance that has ended for good, while the rest of a one-off or cron job goes on."""
+    if not active or active[0]["assignedTask"]["task"]["isService"]:
+        return []
+    ancestors = {task["assignedTask"]["taskId"]: task for task in ended}
+    first = active[0]
+    while first.get("ancestorId") in ancestors:
+        first = ancestors.pop(first["ancestorId"])
+    last = {task["assignedTask"]["instanceId"]: task for task in [*reversed(ended), *active]}
+    over = [task for task in last.values() if task["status"] in ("FINISHED", "FAILED")]
+    return [
+        task for task in over if read_last_time(task) > first["taskEvents"][0]["timestamp"]
+    ]  # not of an earlier run
+
+
+def count_wanted(tasks: list[Fields], updates_of: list[Fields]) -> int:
     """Return how many instances a job has, including the instances that an update has yet to start."""
-    instances = {task["assignedTask"]["instanceId"] for task in active}
+    instances = {task["assignedTask"]["instanceId"] for task in tasks}
     for update in (update for update in updates_of if update["going"]):
         before = {instance for group, _config in update["before"] for instance in group}
         instances |= before if update["back"] else {*update["instances"]} - {*update["remove"]}
@@ -128,9 +167,23 @@ def find_failure(ended: list[Fields]) -> Fields | None:
     return {"task": task, "reason": reason or task["status"]}
 
 
-def has_quit(task: Fields) -> bool:
+def has_finished_by_itself(task: Fields) -> bool:
     stopped = any(event["status"] in COLUMNS["Stopping"] for event in task["taskEvents"])
-    return task["status"] == "FINISHED" and task["assignedTask"]["task"]["isService"] and not stopped
+    return task["status"] == "FINISHED" and not stopped
+
+
+def has_quit(task: Fields) -> bool:
+    return has_finished_by_itself(task) and task["assignedTask"]["task"]["isService"]
+
+
+def has_succeeded(task: Fields) -> bool:
+    return has_finished_by_itself(task) and not task["assignedTask"]["task"]["isService"]
+
+
+def describe_event(task: Fields, event: Fields) -> str:
+    """Return an event's message. Mesos' words on memory count the executor too, and have pages of counters."""
+    message = event.get("message") or ""
+    return summarize_reason({**task, "taskEvents": [event]}) if OUT_OF_MEMORY.match(message) else message
 
 
 def update(scheduler: Any, where: list[str], update_id: str) -> Fields | None:
@@ -164,10 +217,10 @@ def describe_config(config: Fields, instances: list[int], heading: str = "Instan
 
 
 def agents(scheduler):
-    """(name, what is kept of it, its attributes as text, the number of its tasks) of each host."""
+    """(name, what is kept of it, its attributes as text, the number of its tasks, its size) of each host."""
     for name, host in sorted(scheduler.store.tables["hosts"].items()):
         attributes = "; ".join(f"{k}: {', '.join(values)}" for k, values in host["attributes"].items() if k != "host")
-        yield name, host, attributes, len(maintenance.on(scheduler, name))
+        yield name, host, attributes, len(maintenance.on(scheduler, name)), scheduler.sizes.find(name)
 
 
 def maintenance_by_mode(scheduler):

@@ -29,6 +29,7 @@ CHANGES["rollback"] = dict.fromkeys(("ROLLING_FORWARD", "ROLL_FORWARD_PAUSED"), 
 SETTINGS = {"batch_size": int, "watch_secs": int, "max_per_shard_failures": int, "max_total_failures": int}
 SETTINGS |= {"rollback_on_failure": bool, "wait_for_batch_completion": bool}
 # before: [[instances, their configuration]]; done: the instances that have arrived, forward or back
+# reverted, if any: the instances that a rollback had to change
 UPDATE = {"id": str, "job": KEY, "user": str, "status": str, "settings": SETTINGS, "config": CONFIG, "before": [list]}
 UPDATE |= {"instances": [int], "remove": [int], "done": [int], "events": [{"timestampMs": int, "status": str}]}
 
@@ -251,7 +252,11 @@ class Updates:
             free = 0 if found["changes"] else size - part
             if free == size and over != update.get("paused", 0) and settings.get("pauses") and not back:
                 return self.to({**update, "paused": over}, "ROLL_FORWARD_PAUSED", "batch completed")
-        for i in found["waits"][: max(0, free)]:
+        changed = found["waits"][: max(0, free)]
+        if back and changed:
+            reverted = sorted({*update.get("reverted", ()), *changed})
+            self.store.put(path_of(update["job"]), {**update, "reverted": reverted}, "updates")
+        for i in changed:
             if active := next((task for task in tasks[i] if task["status"] in ACTIVE), None):
                 self.scheduler.stop_task(active, "KILLING")
             else:
