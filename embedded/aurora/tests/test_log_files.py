@@ -7,7 +7,7 @@ import pwd
 import random
 
 import pytest
-from aurora.client import log_files
+from aurora.common import log_files
 from aurora.common.sandbox_files import open_below
 from aurora.executor import job, mesos_quota
 from aurora.executor.log_files import Log, LogFiles

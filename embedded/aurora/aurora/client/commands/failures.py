@@ -4,9 +4,9 @@
 import functools
 import textwrap
 
+from ...common.log_files import Log
 from ...common.reasons import summarize_reason, word_update_failure
 from ..exit_codes import Exit
-from ..log_files import Log
 from ..observers import Observer
 from .command import Command, Task, id_of, instance_of, is_service, spans
 from .terminal import make_safe

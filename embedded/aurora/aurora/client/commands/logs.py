@@ -13,10 +13,10 @@ import time
 from collections.abc import Callable, Iterator
 from typing import Any
 
+from ...common.log_files import Log
 from ...common.reasons import summarize_reason
 from ...common.states import TERMINAL
 from ..exit_codes import AUTH, BAD_CONFIG, BAD_PARAMETER, FAILED, Exit, tell
-from ..log_files import Log
 from ..observers import Observer
 from .command import (
     ACTIVE,

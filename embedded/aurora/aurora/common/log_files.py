@@ -6,7 +6,7 @@ import re
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from ..common.sandbox_files import DROPPED
+from .sandbox_files import DROPPED
 
 Piece = dict[str, Any]
 PIECE, BACKWARDS = 256 * 1024, 64 * 1024  # bytes of one request
