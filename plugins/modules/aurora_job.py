@@ -78,9 +78,10 @@ options:
     default: running
     version_added: 1.2.0
   watch_secs:
-    description: With O(state=restarted), the seconds that each new task must keep running before the next instance is restarted.
+    description:
+      - With O(state=restarted), the seconds that each new task must keep running before the next instance is restarted.
+      - By default 30, or as long as the job's health check needs to fail.
     type: int
-    default: 30
     version_added: 1.1.0
   pending_timeout:
     description:
@@ -91,7 +92,8 @@ options:
     version_added: 1.2.0
   timeout:
     description:
-      - The time limit in seconds for the whole module. After that, it fails. The time that a restart watches its tasks does not count.
+      - The time limit in seconds for the whole module. After that, it fails.
+      - The time that a restart watches its tasks does not count. Nor does the watch of an update, if the health check has made it longer.
       - Changes that have begun continue in the cluster. Only a restart stops, because the client controls it.
     type: int
     default: 300
@@ -218,7 +220,9 @@ STOPPED = "Restart failures threshold reached"  # Apache's client says this, and
 ONE_JOB = re.compile(r"\s*[^/\s*?\[]+\s*(/\s*[^/\s*?\[]+\s*){3}")
 CHANGING = {("job", "create"), ("job", "killall"), ("job", "restart"), ("update", "start")}
 LONGEST_PAUSE = 5  # seconds by which the client may notice the end of a watch late
-INTERNAL = ("began", "ended", "service")  # what is known of a task and not returned
+USUAL_WATCH = 30  # seconds of the client's default
+LONG_WATCH = re.compile(r"Watching up to (\d+) instances for (\d+) s")  # in what `aurora update start` says
+INTERNAL = ("began", "ended", "service", "watch")  # what is known of a task and not returned
 
 
 def describe(task: dict) -> dict:
@@ -228,7 +232,7 @@ def describe(task: dict) -> dict:
     shown = {"id": assigned["taskId"], "instance": assigned["instanceId"], "status": task["status"]}
     shown.update(host=assigned.get("slaveHost") or "", ports=assigned.get("assignedPorts") or {})
     message = task.get("pendingReason") or last.get("message") or ""
-    shown.update(message=message, service=assigned["task"]["isService"])
+    shown.update(message=message, service=assigned["task"]["isService"], watch=task.get("leastWatchSecs", 0))
     return {**shown, "began": min(event.get("timestamp", 0) for event in events), "ended": last.get("timestamp", 0)}
 
 
@@ -311,6 +315,8 @@ class Job:
         if not found or not self.module.params["wait"]:
             return found and found.group(1)
         status, self.updating = "ROLLING_FORWARD", True
+        if long := LONG_WATCH.search(self.complaint):
+            self.end += int(long[1]) * int(long[2])
         if limit := self.module.params["pending_timeout"]:
             self.end += limit
             self.aurora("update", "wait", self.key, found.group(1), f"--pending-timeout={limit}", accept=(0, *BAD_ENDS))
@@ -325,9 +331,10 @@ class Job:
             self.fail(f"update {found.group(1)} ended with status {status}. {details}\n{self.complaint}".strip())
         return found.group(1)
 
-    def restart(self, instances: int) -> None:
-        watch = self.module.params["watch_secs"]
-        self.end += instances * (watch + LONGEST_PAUSE) if watch else 0
+    def restart(self, active: list[dict]) -> None:
+        if (watch := self.module.params["watch_secs"]) is None:
+            watch = max(USUAL_WATCH, *(task["watch"] for task in active))
+        self.end += len(active) * (watch + LONGEST_PAUSE) if watch else 0
         self.aurora("job", "restart", self.key, f"--watch-secs={watch}")
         if STOPPED in self.complaint:
             self.fail(f"the restart stopped: {self.complaint}")
@@ -372,7 +379,7 @@ def refuse_bad_values(module: AnsibleModule) -> None:
         module.fail_json(msg=f"{key}: pending_timeout must not be negative, and needs wait: true")
     if module.params["wait_until"] == "finished" and not module.params["wait"]:
         module.fail_json(msg=f"{key}: wait_until needs wait: true")
-    if module.params["watch_secs"] < 0:
+    if (module.params["watch_secs"] or 0) < 0:
         module.fail_json(msg=f"{key}: watch_secs must not be negative")
 
 
@@ -390,7 +397,7 @@ def main() -> None:
             "bind": {"type": "dict", "default": {}},
             "wait": {"type": "bool", "default": True},
             "wait_until": {"type": "str", "choices": ["running", "finished"], "default": "running"},
-            "watch_secs": {"type": "int", "default": 30},
+            "watch_secs": {"type": "int"},
             "pending_timeout": {"type": "int", "default": 0},
             "timeout": {"type": "int", "default": 300},
             "client": {"type": "str", "default": "aurora"},
@@ -437,7 +444,7 @@ def main() -> None:
             result["update_id"] = job.update()
             result["changed"] = bool(result["update_id"])
         elif restart:
-            job.restart(len(active))
+            job.restart(active)
         elif state == "updated" and module.params["wait"] and any(task["status"] == "FAILED" for task in ended):
             # This changes nothing, but fails while the version of a failed update keeps crashing.
             job.with_file("update", "start", "--wait")

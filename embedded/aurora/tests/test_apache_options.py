@@ -19,6 +19,7 @@ NO_EFFECT = "the option has no effect here"
 # (command, option) -> (our default, why it differs)
 DIFFERENCES = {
     ("aurora job restart", "--healthcheck-interval-seconds"): (None, PAUSE),
+    ("aurora job restart", "--watch-secs"): (None, "30 too, unless the health check needs longer to fail"),
     ("aurora update start", "--healthcheck-interval-seconds"): (None, "the scheduler judges an update, not the client"),
     ("aurora sla get-job-uptime", "--percentiles"): ("99,95,90,85,75,60,50,30,10", LATER),
     ("aurora sla get-task-up-count", "--durations"): ("1m,10m,1h,12h,7d", LATER),

@@ -1,11 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The warning about a watch that may end before the health check can fail a task."""
+"""A watch that lasts until the health check can fail a task, and the warning about a shorter one."""
 
 import itertools
+import json
 
 import pytest
 import test_commands
 import test_many_jobs
+import test_restarts
 from aurora.client import watch_time
 from aurora.executor.health import Judge
 from aurora.executor.job import HealthChecks
@@ -13,6 +15,7 @@ from conftest import REPO
 from test_commands import KEY, ok
 
 run, world, many = test_commands.run, test_commands.world, test_many_jobs.many
+clock = test_restarts.clock
 JOB = """
 task = Task(processes=[Process(name='run', cmdline='serve {{thermos.ports[%s]}}')], resources=Resources(cpu=0.1, ram=MB, disk=MB))
 jobs = [Service(cluster='example', role='www-data', environment='prod', name='hello', task=task, update_config=UpdateConfig(watch_secs=%d), %s)]
@@ -46,6 +49,50 @@ def test_restart_warns_unless_it_watches_nothing(run, tmp_path, watch):
     ok(run("job", "create", "--wait-until=RUNNING", KEY, "a.aurora"))
     code, _out, err = run("job", "restart", f"--watch-secs={watch}", KEY)
     assert (code, "WARNING" in err, f"--watch-secs{NOTE}" in err) == (0, watch, watch)
+
+
+SLOW = "health_check_config=HealthCheckConfig(initial_interval_secs=60, max_consecutive_failures=2)"  # 88 s
+
+
+def make_job(port="health", update="UpdateConfig()", check=SLOW):
+    return (JOB % (port, 0, check)).replace("UpdateConfig(watch_secs=0)", update)
+
+
+@pytest.mark.parametrize(
+    ("text", "watch"),
+    [
+        (make_job(), 88),
+        (make_job().replace("update_config=UpdateConfig(), ", ""), 88),
+        (make_job(update="Job(update_config=UpdateConfig()).update_config()(batch_size=2)"), 88),
+        (make_job(update="UpdateConfig(watch_secs=45)"), 45),
+        (make_job(update="UpdateConfig(watch_secs=UpdateConfig().watch_secs().get() + 1)"), 46),
+        (make_job(update="{'batch_size': 2}"), 88),
+        (make_job(check=""), 45),
+        (make_job(port="http"), 45),  # nothing is checked
+        (make_job(check=SLOW.replace("=2", "=10**9")), 2147483),
+    ],
+)
+def test_an_update_without_watch_secs_outlasts_the_health_check(run, many, tmp_path, text, watch):
+    many.texts = {"a.aurora": text.replace("serve", "older")}
+    many.apply()
+    many.texts = {"a.aurora": text}
+    many.plan()
+    (step,) = many.kept["steps"].values()
+    assert step["request"]["settings"]["minWaitInInstanceRunningMs"] == watch * 1000
+    code, _out, err = run("update", "start", KEY, tmp_path / "a.aurora")
+    assert (code, f"Watching up to 1 instances for {watch} s" in err) == (0, watch > 46)
+    assert ("WARNING" in err) == ("watch_secs" in text)
+
+
+@pytest.mark.parametrize(("port", "watch"), [("health", 88), ("http", 30)])
+def test_a_restart_without_watch_secs_outlasts_the_health_check(run, clock, tmp_path, port, watch):
+    (tmp_path / "a.aurora").write_text(make_job(port))
+    ok(run("job", "killall", KEY))
+    ok(run("job", "create", "--wait-until=RUNNING", KEY, "a.aurora"))
+    code, _out, err = run("job", "restart", KEY)
+    assert (code, f"must then run for {watch} s" in err, "WARNING" in err) == (0, True, False)
+    (task,) = json.loads(ok(run("job", "status", "--write-json", KEY)))[0]["active"]
+    assert task.get("leastWatchSecs", 30) == watch
 
 
 def test_job_of_another_executor_gets_no_note():

@@ -1,10 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whether an update or a restart watches a new task for long enough. A scheduler learns of a failed check only when the task ends."""
+"""How long an update or a restart must watch a new task. A scheduler learns of a failed check only when the task ends."""
 
 import math
 from typing import Any
 
 from ..common.grace import PAUSE, count_forgiven
+
+RESTART_WATCH, UPDATE_WATCH = 30, 45  # seconds, as in Apache's client
+LONGEST = 2**31 // 1000  # seconds: the protocol has milliseconds in 32 bits
 
 
 def compute_least_watch(job: dict[str, Any]) -> int:
@@ -20,19 +23,31 @@ def compute_least_watch(job: dict[str, Any]) -> int:
     return math.ceil(checks * (max(config["interval_secs"], PAUSE) + config["timeout_secs"]))
 
 
+def find_least_watch(job: Any) -> int:
+    """Like compute_least_watch, for whatever a task holds."""
+    try:
+        return min(compute_least_watch(job), LONGEST)
+    except (LookupError, TypeError, AttributeError, ValueError, OverflowError):  # a job of another client or executor
+        return 0
+
+
 def note_short_watch(job: dict[str, Any], watch: int, setting: str) -> list[str]:
     """Return a note if the watch may end before the health check can fail a task."""
-    try:
-        least = compute_least_watch(job)
-    except (LookupError, TypeError, AttributeError, ValueError, OverflowError):  # a job of another client or executor
-        return []
-    if watch >= least:
+    if watch >= (least := find_least_watch(job)):
         return []
     return [
         f"{setting}={watch} may report success for instances that fail their health check, because the check needs up to "
-        f"{least} s to end a task. Set {setting}={least}, or lower initial_interval_secs"
+        f"{least} s to end a task. Leave out {setting}, or lower initial_interval_secs"
     ]
 
 
 def note_short_update(job: dict[str, Any]) -> list[str]:
     return note_short_watch(job, job["update_config"]["watch_secs"], "watch_secs")
+
+
+def note_long_update(job: dict[str, Any]) -> list[str]:
+    """Return a note if the health check makes an update slower than usual. The module aurora_job reads the numbers."""
+    least = find_least_watch(job)
+    if least <= UPDATE_WATCH or job["update_config"]["watch_secs"] != least:
+        return []
+    return [f"Watching up to {job['instances']} instances for {least} s each, which the health check needs to fail"]

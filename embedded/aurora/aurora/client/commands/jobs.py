@@ -11,6 +11,7 @@ from ...common.states import KEY, TERMINAL
 from ..clusters import clusters
 from ..exit_codes import BAD_PARAMETER, FAILED, TIMEOUT, Exit, tell, wait
 from ..job_files.packed_text import show_files
+from ..watch_time import find_least_watch
 from .awaited import check_awaited
 from .command import ACTIVE, Command, Task, group_by_instance, id_of, instance_of, is_service, last_event, moment, spans
 from .launches import Launch
@@ -129,12 +130,14 @@ def status(command: Command) -> None:
 
 
 def complete(tasks: list[Task], known: dict[str, Task]) -> None:
-    """Add what scripts have found in --write-json since 0.2."""
+    """Add what scripts have found in --write-json since 0.2, and what aurora_job needs to time a restart."""
     for task in tasks:
         for name, value in known.get(task["assignedTask"]["taskId"], {}).items():
             task.setdefault(name, value)
         for event in task["taskEvents"]:
             event.setdefault("message", None)
+        if task["status"] not in TERMINAL and (least := find_least_watch(json_of(task["assignedTask"]["task"]))):
+            task["leastWatchSecs"] = least
 
 
 def show_briefly(jobs: list[dict[str, Any]]) -> None:

@@ -3,14 +3,15 @@
 
 import functools
 import time
-from typing import NoReturn
+from typing import Any, NoReturn
 
 from ...common.states import TERMINAL, WAITING
 from ..exit_codes import BAD_PARAMETER, FAILED, Exit, tell
-from ..watch_time import note_short_watch
+from ..watch_time import RESTART_WATCH, find_least_watch, note_short_watch
 from . import failures
-from .command import ACTIVE, Command, Task, group_by_instance, has_been, id_of, instance_of, is_service, spans
+from .command import Command, Task, group_by_instance, has_been, id_of, instance_of, is_service, spans
 from .jobs import json_of
+from .updates import members
 
 
 def is_complete(task: Task) -> bool:
@@ -97,12 +98,17 @@ class Restart:
             self.stop(f"All instances were restarted, but instances {spans(self.failed)} keep failing")
 
 
-def warn_about_watch(command: Command, instance: int) -> None:
-    """A watch of 0 seconds is the user's choice to watch nothing."""
-    if watch := command.options.watch_secs:
-        for task in command.tasks(call="getTasksStatus", statuses=ACTIVE, instanceIds=[instance]):
-            for note in note_short_watch(json_of(task["assignedTask"]["task"]), watch, "--watch-secs"):
-                tell(f"WARNING: {note}")
+def choose_watch(command: Command, instances: list[int]) -> int:
+    """Return the seconds to watch. A watch of 0 seconds is the user's choice to watch nothing."""
+    groups = command.api.call("getConfigSummary", job=command.job).get("summary", {}).get("groups", [])
+    jobs = [json_of(group["config"]) for group in groups if {*members(group)} & {*instances}]
+    slowest: Any = max(jobs, key=find_least_watch, default={})
+    watch: int | None = command.options.watch_secs
+    if watch is None:
+        return max(RESTART_WATCH, find_least_watch(slowest))
+    for note in note_short_watch(slowest, watch, "--watch-secs") if watch else ():
+        tell(f"WARNING: {note}")
+    return watch
 
 
 def restart(command: Command) -> None:
@@ -114,7 +120,7 @@ def restart(command: Command) -> None:
         command.require_job()
         tell(f"No tasks to restart found for job {command.name}")
         return
-    warn_about_watch(command, instances[0])
+    command.options.watch_secs = choose_watch(command, instances)
     Restart(command).run(instances)
     command.open(command.api.page(*command.job.values()))
     print(f"Job {command.name} restarted successfully")

@@ -15,7 +15,7 @@ from ...common.states import KEY, TERMINAL
 from ..client import words
 from ..exit_codes import BAD_PARAMETER, FAILED, TIMEOUT, UNKNOWN, Exit, tell
 from ..job_files import same
-from ..watch_time import note_short_update
+from ..watch_time import note_long_update, note_short_update
 from . import failures, stalls
 from .awaited import check_awaited
 from .command import BRIEF, Command, Task, created, has_been, id_of, last_event, moment, parse, spans
@@ -156,6 +156,8 @@ def start(command: Command) -> None:
     for group in show_change(command, wanted):
         print(f"update instances: {spans(members(group))}")
     key = begin(command, wanted, command.options.message, loaded)
+    for note in note_long_update(loaded.data) if key else ():
+        tell(note)
     waits = command.options.wait or command.options.pending_timeout
     if key and waits:
         follow(command, key)

@@ -29,6 +29,7 @@ with warnings.catch_warnings():
 from ...common.text import read_text
 from ...protocol.structures import ENUMERATIONS
 from ..exit_codes import Exit, tell
+from ..watch_time import find_least_watch
 
 HOW_TO_BIND = "use --bind NAME=VALUE"  # the playbook jobs has another way
 PORT = re.compile(r"\{\{thermos\.ports\[([^\[\]{}]+)\]\}\}")
@@ -238,6 +239,8 @@ def whole(path: str, job: Any, hooks: list[Any]) -> Job:
     data = json.loads(text)
     describe.check(data)
     check_processes(data["task"])
+    if (update := data.get("update_config")) and isinstance(job.update_config().watch_secs(), schema.Unset):
+        update["watch_secs"] = max(update["watch_secs"], find_least_watch(data))
     return Job(data, ports(data), hooks if data["enable_hooks"] else [], job)
 
 

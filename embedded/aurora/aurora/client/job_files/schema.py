@@ -7,12 +7,16 @@ from types import SimpleNamespace
 from typing import Any
 
 import pystachio
-from pystachio import Choice, Default, Empty, Enum, List, Map, Required, String, Struct
+from pystachio import Choice, Default, Empty, Enum, Integer, List, Map, Required, String, Struct
 
 from .structures import STRUCTURES, structure_of
 
 UNITS = {"BYTES": 1, "KB": 2**10, "MB": 2**20, "GB": 2**30, "TB": 2**40}
 NAMES = dict[str, Any]()
+
+
+class Unset(Integer):  # type: ignore[misc]
+    """A default, as opposed to the same number in a file. Pystachio keeps the class in its copies."""
 
 
 def kind(text: str) -> Any:
@@ -38,6 +42,10 @@ for word, meaning in STRUCTURES.items():
 Constraint, Job, Process, Resources, Task = (
     NAMES[word] for word in ("Constraint", "Job", "Process", "Resources", "Task")
 )
+# Only now, because pystachio makes a structure from a description in which defaults are plain data.
+UpdateConfig = NAMES["UpdateConfig"]
+UpdateConfig.TYPEMAP["watch_secs"] = Default(Integer, Unset(UpdateConfig().watch_secs().get()))
+Job.TYPEMAP["update_config"] = Default(UpdateConfig, UpdateConfig())
 
 
 def typed(text: str, value: Any) -> Any:
