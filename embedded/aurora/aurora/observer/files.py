@@ -29,15 +29,15 @@ def tail(handle: int) -> tuple[bytes, int]:
         return file.read(LIMIT), size
 
 
-def chunk(handle: int, offset: int, length: int) -> dict[str, Any]:
+def chunk(handle: int, offset: int, length: int, exact: bool = False) -> dict[str, Any]:
     """Return a part of a file as text, which breaks off before a letter that is there in part only. An offset of -1 asks
-    for the size alone."""
+    for the size alone. exact: a byte that is not UTF-8 becomes a lone surrogate, from which the client restores it."""
     with open(handle, "rb") as file:
         if offset < 0:
             return {"offset": file.seek(0, os.SEEK_END), "length": 0}
         file.seek(offset)
         data = file.read(max(0, min(length, LIMIT)))
-        decoder = codecs.getincrementaldecoder("utf-8")("replace")
+        decoder = codecs.getincrementaldecoder("utf-8")("surrogateescape" if exact else "replace")
         text = decoder.decode(data)
         rest = len(decoder.getstate()[0])
         if rest == len(data):  # it will not become more
