@@ -144,6 +144,29 @@ def test_login_as_upstreams(guarded):
     assert guarded.call("killTasks", user=web, job=KEY)["responseCode"] == "OK"
 
 
+@pytest.mark.parametrize("state", ["ACTIVE", "STORAGE_PREPARED"])
+def test_closed_reading_needs_a_login_everywhere_but_at_health_and_metrics(aurora, monkeypatch, request, state):
+    monkeypatch.setenv("AURORA_READING", "closed")
+    monkeypatch.setitem(aurora.api.Api.templates.loader.mapping, "page.css", "")  # which only a package has
+    server = request.getfixturevalue("guarded")
+    server.program.state = state
+    body = {
+        "api": wire.pack(wire.Message("getJobs", wire.CALL, 0, {}), wire.JSON),
+        "apibeta/getJobs": b"{}",
+    }
+    pages = {name.removeprefix("get_").replace("_", ".") for name in dir(aurora.api.Api) if name.startswith("get_")}
+
+    def ask(path, *login):
+        headers = {"Content-Type": "application/json", **({"Authorization": mesos.basic(*login)} if login else {})}
+        return get(f"{server.url}/{path}", body.get(path), headers)[0]
+
+    paths = {"", "scheduler/www-data/prod/hello", *pages, *body}
+    assert {path for path in paths if ask(path) != 401} == {"health", "leaderhealth", "vars", "vars.json"}
+    for path in ("", "scheduler/www-data/prod/hello", *body):
+        assert (ask(path, "idle", "guess"), ask(path, "idle", "idle")) == (401, 200 if state == "ACTIVE" else 307)
+    assert "hello" not in get(f"{server.url}/vars")[1]
+
+
 def test_author_of_an_update_is_the_login(guarded):
     sally, web = ("sally", "apple"), ("web", 'let,me "in" ü')
     request = {"taskConfig": TASK, "instanceCount": 1, "settings": {"updateGroupSize": 1}}

@@ -2,8 +2,11 @@
 // GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 package aurora.cluster;
 
+import com.google.common.collect.ImmutableSet;
+import com.google.inject.Binding;
 import com.google.inject.Inject;
 import com.google.inject.Injector;
+import com.google.inject.Key;
 import com.google.inject.Provider;
 import com.google.inject.matcher.Matchers;
 import com.google.inject.servlet.ServletModule;
@@ -14,6 +17,9 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.Collections;
 import java.util.Objects;
+import java.util.Set;
+import javax.servlet.FilterChain;
+import javax.servlet.ServletException;
 import javax.servlet.http.HttpServlet;
 import javax.servlet.http.HttpServletRequest;
 import javax.servlet.http.HttpServletResponse;
@@ -29,6 +35,7 @@ import org.apache.aurora.gen.ResponseCode;
 import org.apache.aurora.gen.TaskQuery;
 import org.apache.aurora.gen.apiConstants;
 import org.apache.aurora.scheduler.base.Query;
+import org.apache.aurora.scheduler.http.AbstractFilter;
 import org.apache.aurora.scheduler.http.LogConfig;
 import org.apache.aurora.scheduler.state.StateManager;
 import org.apache.aurora.scheduler.storage.Storage;
@@ -36,8 +43,11 @@ import org.apache.aurora.scheduler.storage.entities.IJobKey;
 import org.apache.aurora.scheduler.storage.entities.ITaskConfig;
 import org.apache.aurora.scheduler.thrift.Responses;
 import org.apache.aurora.scheduler.thrift.aop.AopModule;
+import org.apache.shiro.SecurityUtils;
+import org.apache.shiro.authz.UnauthenticatedException;
+import org.apache.shiro.guice.web.GuiceShiroFilter;
 
-/** Closes four holes of the upstream scheduler. guard_loader.py loads it. */
+/** Closes five holes of the upstream scheduler. guard_loader.py loads it. */
 public class SchedulerGuard extends ServletModule {
   @Override
   protected void configureServlets() {
@@ -45,6 +55,9 @@ public class SchedulerGuard extends ServletModule {
     requestInjection(new CronRuns());
     if ("closed".equals(System.getenv("AURORA_ADMIN_PAGES"))) {
       closeAdminPages();
+    }
+    if ("closed".equals(System.getenv("AURORA_READING"))) {
+      filter("*").through(new LoginFilter());
     }
     // The role and the audit read this on the page /vars.
     Stats.exportLong("aurora_cluster_guard_loaded").set(1);
@@ -113,6 +126,42 @@ public class SchedulerGuard extends ServletModule {
         throw new IllegalStateException(other);
       }
     });
+  }
+
+  /** Asks for a login on every path that is not known to be harmless. Upstream asks only for changes through /api. */
+  static class LoginFilter extends AbstractFilter {
+    // Compared with the path as it was sent, so any other spelling needs a login. closeAdminPages decides on the last three.
+    private static final Set<String> OPEN = ImmutableSet.of(
+        "/health", "/leaderhealth", "/vars", "/vars.json", "/quitquitquit", "/abortabortabort", "/logconfig");
+
+    @Inject
+    Injector injector;
+
+    @Override
+    protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+        throws IOException, ServletException {
+      // There is none if the user has set -http_authentication_mechanism=NONE.
+      Binding<GuiceShiroFilter> shiro = injector.getExistingBinding(Key.get(GuiceShiroFilter.class));
+      if (shiro == null || OPEN.contains(request.getRequestURI())) {
+        chain.doFilter(request, response);
+      } else if (mayBeForged(request)) {
+        response.sendError(HttpServletResponse.SC_UNSUPPORTED_MEDIA_TYPE);
+      } else {
+        shiro.getProvider().get().doFilter(request, response, (checked, answer) -> {
+          if (!SecurityUtils.getSubject().isAuthenticated()) {
+            checked.getInputStream().skip(Long.MAX_VALUE); // a client that is still sending would miss the answer
+            throw new UnauthenticatedException(); // Shiro answers with the challenge of its mechanism
+          }
+          chain.doFilter(checked, answer);
+        });
+      }
+    }
+
+    /** A browser adds its login to the posts of other sites too. These sites cannot choose one of the API's types. */
+    private static boolean mayBeForged(HttpServletRequest request) {
+      boolean typed = String.valueOf(request.getContentType()).matches("application/(json|x-thrift|vnd\\.apache\\.thrift\\.).*");
+      return "POST".equals(request.getMethod()) && request.getHeader("Origin") != null && !typed;
+    }
   }
 
   /**

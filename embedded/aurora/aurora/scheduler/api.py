@@ -19,6 +19,7 @@ STATES = ("IDLE", "PREPARING_STORAGE", "STORAGE_PREPARED", "LEADER_AWAITING_REGI
 FORMS = {wire.BINARY: wire.BINARY, "application/x-thrift": wire.JSON, "application/json": wire.JSON}
 FORMS |= {wire.JSON: wire.JSON, f"{wire.JSON};charset=utf-8": wire.JSON}
 LED = ("scheduler", "agents", "api", "apibeta", "maintenance", "pendingtasks", "tiers")  # what only the leader answers
+OPEN = ("health", "leaderhealth", "vars", "vars.json")  # these never need a login, as with the guard of upstream
 UNKNOWN_CALL, BROKEN = 1, 7  # Thrift's numbers for what is wrong with a message
 
 
@@ -64,6 +65,8 @@ class Api(web.Handler):
 
     def check(self, head):
         program = self.program
+        if program.realm and program.realm.closes_reading and head not in OPEN:
+            self.user()
         alone = head == "api" and self.headers.get("Bypass-Leader-Redirect", "").lower() == "true"
         if head in LED and program.state != "ACTIVE" and not alone:
             leader = program.leader()
@@ -132,7 +135,7 @@ class Api(web.Handler):
             )
 
     def respond(self, call):
-        """As upstream, everybody may ask, but not with a wrong password; a change takes the permission to make it."""
+        """As upstream, reading takes no permission, but fails with a wrong password; a change takes the permission to make it."""
         needed, user = calls.permission(call.name, call.values), None
         if self.program.realm and (needed or self.headers.get("Authorization")):
             user = self.user()
@@ -145,7 +148,7 @@ class Api(web.Handler):
     # --- the calls of /apibeta ---------------------------------------------------------------------------------------
 
     def authorize(self, call, arguments):
-        """Everybody may ask; who wants a change needs the permission to make it in all jobs or this job. Returns the login."""
+        """Reading takes no permission; who wants a change needs the permission to make it in all jobs or this job. Returns the login."""
         if not self.program.realm or call.startswith("get"):
             return None
         user = self.user()
