@@ -57,6 +57,22 @@ def test_others_log_in_and_its_own_machine_need_not(observe, tmp_path):
     assert get(link, headers=BOB)[0] == 503
 
 
+@pytest.mark.parametrize(("local_login", "answer"), [("required", b"401"), ("", b"200")])
+def test_only_root_reads_without_a_login_on_its_own_machine(observe, local_login, answer):
+    """The role of this task is not declared."""
+    port = observe(OBSERVER_LOCAL_LOGIN=local_login)
+
+    def ask_as_task(path, headers):
+        program = f"import http.client as h; c = h.HTTPConnection('{HERE}', {port}); c.request('GET', '/{path}', headers={headers}); print(c.getresponse().status)"
+        return subprocess.check_output(["/usr/bin/python3", "-c", program], user=65534, cwd="/", env={}).strip()
+
+    for path in ("", "task/t1", "rawtask/t1", "j/task_ids"):
+        assert (ask_as_task(path, {}), ask_as_task(path, ANN)) == (answer, b"200"), path
+        assert get(f"http://{HERE}:{port}/{path}")[0] == 200
+    assert ask_as_task("task/t1", BOB) == answer
+    assert (ask_as_task("health", {}), ask_as_task("vars.json", {})) == (b"200", b"200")
+
+
 def test_a_link_leads_to_tls(observe, tmp_path):
     """Aurora's pages know no other links than those with http."""
     certificates(tmp_path)

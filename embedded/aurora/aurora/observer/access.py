@@ -83,7 +83,8 @@ def is_root(connection: socket.socket) -> bool:
 def identify(request: web.Handler, needs_login: bool) -> Viewer | None:
     """Return who sends a request, or None for somebody who sees everything. Raises Problem."""
     members, agents = job_roles.locate("logins.json"), os.environ.get("OBSERVER_LOGINS")
-    if not agents and not members.exists():  # the cluster is not secured
+    only_root = os.environ.get("OBSERVER_LOCAL_LOGIN") == "required"
+    if not (agents or only_root or members.exists()):  # the cluster is not secured
         return None
     if header := request.headers.get("Authorization"):
         if _find_login(header, Path(agents or AGENT_LOGINS)):
@@ -94,6 +95,8 @@ def identify(request: web.Handler, needs_login: bool) -> Viewer | None:
         raise ask_for_login()
     if job_roles.FOR_TASK not in request.headers and is_root(request.connection):
         return None
+    if only_root:
+        raise ask_for_login()
     try:
         return Viewer(frozenset(job_roles.read_roles()))
     except (OSError, ValueError) as error:
