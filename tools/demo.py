@@ -9,6 +9,7 @@ import ctypes
 import http.client
 import json
 import os
+import secrets
 import signal
 import socket
 import subprocess
@@ -19,6 +20,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 IP = "127.0.0.1"
+USER = "operator"
 START = 300  # seconds for a daemon or a job to start
 SILENCE = 30  # seconds for a running job to print something
 WATCH = 3  # further seconds in which it may fail
@@ -69,11 +71,26 @@ class Demo:
         for name in ("mesos", "aurora-scheduler", "aurora-executor", "aurora-tools"):
             newest = max(packages.glob(f"{name}_*.deb"), key=os.path.getmtime)
             subprocess.run(["dpkg-deb", "--extract", newest, root], check=True)
+        root.chmod(0o700)  # dpkg-deb has opened it
         # The user's settings for a real cluster must not reach these programs.
-        foreign = ("MESOS_", "LIBPROCESS_", "AURORA_")
+        foreign = ("MESOS_", "LIBPROCESS_", "AURORA_", "OBSERVER_")
         self.environment = {name: value for name, value in os.environ.items() if not name.startswith(foreign)}
         self.environment |= {"HOME": str(root), "AURORA_CONFIG_ROOT": str(root), "LIBPROCESS_IP": IP, "no_proxy": IP}
         self.environment["PATH"] = f"{root}/usr/sbin:{root}/usr/bin:/usr/bin:{os.environ['PATH']}"
+        # Other users of this computer reach loopback too. One password does for all daemons, and stays in files.
+        self.password = secrets.token_urlsafe()
+        self.write("password", self.password)
+        login = {"principal": USER, "secret": self.password}
+        self.login = self.write("login.json", json.dumps(login))
+        self.logins = self.write("logins.json", json.dumps({"credentials": [login]}))
+        self.environment |= {"AURORA_READING": "closed", "OBSERVER_LOCAL_LOGIN": "required"}
+        self.environment |= {"OBSERVER_LOGINS": str(self.logins), "OBSERVER_LOGIN_IP": IP}
+
+    def write(self, name: str, text: str) -> Path:
+        path = self.root / name
+        path.touch(0o600)
+        path.write_text(text)
+        return path
 
     def run(self, *command: str, check: bool = True) -> str:
         done = subprocess.run(command, env=self.environment, capture_output=True, text=True, check=False)
@@ -111,14 +128,31 @@ class Demo:
         return f"{IP}:{port}"
 
     def start_mesos(self, zookeeper: str) -> None:
-        port, url, address = find_port(), f"zk://{zookeeper}/mesos", [f"--ip={IP}", f"--hostname={IP}"]
+        port, url, common = find_port(), f"zk://{zookeeper}/mesos", [f"--ip={IP}", f"--hostname={IP}"]
         page = self.root / "usr/share/mesos/webui"
-        self.start("mesos-master", *address, port=port, zk=url, quorum=1, work_dir="master", webui_dir=page)
+        common += ["--authenticate_http_readonly", "--authenticate_http_readwrite"]
+        own_url = self.write("master.url", f"zk://{USER}:{self.password}@{zookeeper}/mesos")
+        self.start(
+            "mesos-master",
+            *common,
+            *("--authenticate_agents", "--authenticate_frameworks", "--authenticate_http_frameworks"),
+            http_framework_authenticators="basic",
+            credentials=self.logins,
+            port=port,
+            zk=f"file://{own_url}",
+            quorum=1,
+            work_dir="master",
+            webui_dir=page,
+        )
         self.wait_for("the master", lambda: is_serving(port, "/health"))
         free = ",".join(f"{number}-{number}" for number in range(31000, 31100) if find_port(number) == number)
         self.start(
             "mesos-agent",
-            *address,
+            *common,
+            "--authenticate_http_executors",
+            jwt_secret_key=self.write("executors", secrets.token_urlsafe()),
+            credential=self.login,
+            http_credentials=self.logins,
             port=find_port(),
             master=url,
             work_dir=self.root / "agent",
@@ -137,10 +171,22 @@ class Demo:
     def start_aurora(self, zookeeper: str, cluster: str) -> None:
         self.run("mesos-log", "initialize", f"--path={self.root}/log")
         port, observer = find_port(), find_port(1338)  # the scheduler's pages link to 1338
-        self.start("thermos_observer", f"--mesos-root={self.root}/agent", ip=IP, port=observer)
+        # The observer needs an address of its own beside OBSERVER_LOGIN_IP.
+        self.start("thermos_observer", f"--mesos-root={self.root}/agent", ip="127.0.0.2", port=observer)
+        flags = self.write("scheduler.flags", f"-zk_digest_credentials={USER}:{self.password}")
+        framework = f"aurora_authentication_principal={USER}\naurora_authentication_secret={self.password}\n"
+        users = f"[users]\n{USER} = {self.password}, admin\n[roles]\nadmin = *\n"
+        announcer = {"auth": [{"scheme": "digest", "credential": f"{USER}:{self.password}"}]}
+        announcing = f"--announcer-zookeeper-auth-config={self.write('announcer.json', json.dumps(announcer))}"
+        announcing += f" --announcer-ensemble={zookeeper}"
         self.start(
             "aurora-scheduler",
+            f"@{flags}",
             dashes="-",
+            framework_authentication_file=self.write("framework.properties", framework),
+            framework_announce_principal="true",
+            http_authentication_mechanism="BASIC",
+            shiro_ini_path=self.write("shiro.ini", users),
             cluster_name=cluster,
             ip=IP,
             hostname=IP,
@@ -153,11 +199,11 @@ class Demo:
             executor_user=self.run("id", "--user", "--name").strip(),
             backup_dir=self.root / "backups",
             thermos_executor_path=self.root / "usr/share/aurora/bin/thermos_executor.pex",
-            thermos_executor_flags=f"--nosetuid --nosetuid-health-checks --no-limits --announcer-ensemble={zookeeper}",
+            thermos_executor_flags=f"--nosetuid --nosetuid-health-checks --no-limits {announcing}",
         )
         entry = {"name": cluster, "scheduler_uri": f"http://{IP}:{port}", "observer_port": observer}
-        (self.root / "clusters.json").write_text(json.dumps([entry]))
-        self.wait_for("Aurora", lambda: is_serving(port, "/leaderhealth") and is_serving(observer, "/"))
+        self.write("clusters.json", json.dumps([{**entry, "login": USER, "password": self.password}]))
+        self.wait_for("Aurora", lambda: is_serving(port, "/leaderhealth") and is_serving(observer, "/health"))
         self.pages |= {"Aurora": f"http://{IP}:{port}/scheduler", "Observer": f"http://{IP}:{observer}/"}
 
     def list_jobs(self, file: str) -> list[str]:
@@ -213,7 +259,8 @@ def show(demo: Demo, file: str, keep: bool) -> None:
         print("The daemons stop now. To open these pages, run: make demo KEEP=1")
         return
     with contextlib.suppress(KeyboardInterrupt):
-        print("Ctrl-C stops the daemons. Until then, every user of this computer can run programs as you.")
+        print(f"Log in as {USER}. The password is in {demo.root}/password")
+        print("Ctrl-C stops the daemons.")
         demo.wait_for("", lambda: False, float("inf"))
 
 

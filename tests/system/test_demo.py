@@ -23,6 +23,14 @@ for server in held:
     server.set_inheritable(True)
 os.execvp(sys.argv[1], sys.argv[1:])
 """
+FETCH = """
+import base64, http.client, sys, urllib.parse
+login = base64.b64encode(sys.stdin.buffer.read()).decode()
+for url in map(urllib.parse.urlsplit, sys.argv[1:]):
+    connection = http.client.HTTPConnection(url.netloc)
+    connection.request("GET", url.path, headers={"Authorization": f"Basic {login}"} if login else {})
+    print(connection.getresponse().status)
+"""
 JOB = """
 task = Task(processes=[Process(name='main', cmdline=%r)], resources=Resources(cpu=8, ram=GB, disk=GB))
 jobs = [Job(cluster='mine', role='team', environment='devel', name='own', task=task)]
@@ -73,9 +81,15 @@ def test_a_user_keeps_an_own_job_although_ports_are_busy(place):
                 said += line
             assert re.search(r"^port 310(?!00)", said, re.MULTILINE), said
             assert list_processes(place).count("sleep\x009999\0") == 2
-            fetch = "import sys, urllib.request as web; print([web.urlopen(url).status for url in sys.argv[1:]])"
-            command = ["nsenter", "--net", f"--target={demo.pid}", "env", "-i", "/usr/bin/python3", "-c", fetch]
-            assert subprocess.check_output([*command, *re.findall(r"http://\S+", said)]) == b"[200, 200, 200]\n"
+            file = Path(re.search(r"The password is in (.+)", said)[1])
+            password = file.read_text()
+            assert file.parent.stat().st_mode & 0o077 == 0
+            assert password not in said + "".join(list_processes(place))
+            mesos, *aurora = re.findall(r"http://\S+", said)
+            command = ["nsenter", "--net", f"--target={demo.pid}", "env", "-i", "/usr/bin/python3", "-c", FETCH]
+            for login, answer in (("operator:guess", "401"), (f"operator:{password}", "200"), ("", "401")):
+                answers = subprocess.check_output([*command, f"{mesos}state", *aurora], input=login, text=True)
+                assert answers.split() == [answer] * 3
         finally:
             demo.send_signal(signal.SIGINT)
     assert demo.returncode == 0
