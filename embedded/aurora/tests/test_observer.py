@@ -234,10 +234,29 @@ def test_log_is_read_in_parts(ask, tmp_path):
     assert ask("/logdata/new/one/1/stdout?offset=1&length=100") == {"offset": 1, "length": 6, "data": "é<b>\n", **file}
     assert ask("/filedata/new/.logs/one/1/stdout?offset=7") == {"offset": 7, "length": 0, "data": "", **file}
     assert ask("/download/new/.logs/one/1/stdout") == ask("/file/new/.logs/one/1/stdout") == "hé<b>\n"
-    assert "/logdata/" in ask("/logs/new/one/1/stdout")
+    assert "/logparts/" in ask("/logs/new/one/1/stdout", Accept="text/html")
     assert "stdout" in ask("/browse/new/.logs/one/1")
     for path in ("/logs/new/one/2/stdout", "/logs/new/one/1/other", "/download/new/.logs", "/filedata/new/.logs"):
         ask(path, 404)
+
+
+def test_program_gets_a_whole_file_from_each_of_its_links(ask, tmp_path):
+    logs = write_ours(tmp_path, "new") / "sandbox/.logs/one/1"
+    logs.mkdir(parents=True)
+    (logs / "stdout").write_text(text := "".join(f"line {number}\n" for number in range(150_000)))
+    for link in ("/file/new/.logs/one/1/stdout", "/browse/new/.logs/one/1/stdout", "/logs/new/one/1/stdout"):
+        assert ask(link) == text
+    assert 'none">line ' in ask("/file/new/.logs/one/1/stdout", Accept="text/html")
+    ask("/logparts/new/one/1/stdout?offset=x", 400)
+
+
+def test_process_of_an_ended_task_does_not_run(ask, tmp_path):
+    run = {"state": "RUNNING", "code": None, "pid": 11, "started": 1000, "ended": None}
+    process = {**PROCESS, "state": "RUNNING", "code": None, "runs": [run]}
+    (write_ours(tmp_path, "killed", state="RUNNING", processes=[process]) / "checkpoints/alive").touch()
+    for path in ("/task/killed", "/process/killed/one"):
+        assert '<span class="bad">LOST' in ask(path)
+        assert "RUNNING" not in ask(path)
 
 
 def test_letter_that_is_never_whole_is_no_end(tmp_path):

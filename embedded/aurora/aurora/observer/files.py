@@ -22,11 +22,12 @@ def listing(handle: int) -> list[tuple[str, str, int, float]]:
 
 
 def tail(handle: int) -> tuple[bytes, int]:
-    """Return a file's end and its size."""
+    """Return a file's end, from the start of a line if it has one, and its size."""
     with open(handle, "rb") as file:
         size = file.seek(0, os.SEEK_END)
         file.seek(max(size - LIMIT, 0))
-        return file.read(LIMIT), size
+        data = file.read(LIMIT)
+    return (data.partition(b"\n")[2] or data) if size > LIMIT else data, size
 
 
 def chunk(handle: int, offset: int, length: int, exact: bool = False) -> dict[str, Any]:

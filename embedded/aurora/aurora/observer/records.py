@@ -115,6 +115,14 @@ def follow(process: Record, status: Record) -> None:
     process["code"] = process["runs"][-1]["code"]
 
 
+def mark_lost_processes(task: Record) -> None:
+    """An executor that is killed, as for lack of memory, cannot record the end of its processes."""
+    for process in task["processes"]:
+        for record in (process, *process["runs"]):
+            if record["state"] == "RUNNING":
+                record["state"] = "LOST"
+
+
 def read_executor(executor: str | Path) -> tuple[Path, Record] | None:
     """Return (directory of its run, record) of an executor's task, if the task has a checkpoint."""
     try:
@@ -127,6 +135,8 @@ def read_executor(executor: str | Path) -> tuple[Path, Record] | None:
         try:
             task = read_upstream(run) if os.path.isdir(run / "checkpoints/checkpoints") else read(run)
             task |= {"started": float(task["started"]), "state": str(task["state"])}  # lists are sorted by them
+            if task["state"] in ENDED:
+                mark_lost_processes(task)
             found.append((run, task))
         except (OSError, ValueError, TypeError, KeyError, AttributeError):
             log.debug("no readable checkpoint in %s yet", run, exc_info=True)

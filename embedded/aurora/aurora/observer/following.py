@@ -1,0 +1,45 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The output of a process for the page that follows it. The page keeps the position, and sends it with each request."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from ..common.log_files import Log, Piece
+from ..common.sandbox_files import DROPPED
+from . import files
+
+Position = dict[str, Any]  # number and offset as in Log, and the size, inode and head that identify the file
+NUMBERS = ("number", "offset", "size", "inode")
+
+
+def read_on(open_file: Callable[[str], int | None], stream: str, position: Position | None) -> dict[str, Any]:
+    """Return the next parts of the output, and notes on gaps. Without a position, begin near the end."""
+
+    def ask(_run: int, name: str, offset: int, length: int = 0) -> Piece | None:
+        handle = open_file(name)
+        return None if handle is None else files.chunk(handle, offset, length)
+
+    parts: list[dict[str, str]] = []
+    log = Log(ask, stream, lambda note: parts.append({"note": note}))
+    log.told_of_drop = True  # the page has one notice for all that it does not show
+    is_start_hidden = False
+    if position:
+        log.number, log.offset, log.file = position["number"], position["offset"], position
+    elif newest := log.fetch(0, 0):
+        log.file, log.offset = newest, max(newest["size"] - files.LIMIT, 0)
+        is_start_hidden = bool(log.offset or log.fetch(0, 1) or ask(0, stream + DROPPED, -1))
+
+    is_within_line, room = not position and log.offset > 0, files.LIMIT
+    for text in log.read_run(ended=False):
+        room -= len(text)
+        whole_lines = text.partition("\n")[2] if is_within_line else ""
+        parts.append({"text": whole_lines or text})
+        is_within_line = False
+        if room <= 0:
+            break
+
+    reached = {**(log.file or {}), "number": log.number, "offset": log.offset}
+    position = {name: reached[name] for name in (*NUMBERS, "head")} if log.file else None
+    return {"parts": parts, "position": position, "more": room <= 0, "isStartHidden": is_start_hidden}

@@ -1,0 +1,167 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A person clicks through the pages of live daemons, with a login."""
+
+import json
+import os
+import re
+import shutil
+
+import pytest
+from conftest import get, started, until
+from playwright.sync_api import expect, sync_playwright
+from test_security import write
+
+pytestmark = pytest.mark.beyond_core
+
+# Links lead to port 1338, so each run needs addresses of its own.
+NETWORK = f"127.{os.getpid() % 250 + 1}.{os.getpid() // 250 % 250}"
+SCHEDULER, AGENT, OWN_MACHINE = (f"{NETWORK}.{number}" for number in (1, 2, 3))
+LINES = 3000
+JOBS = """
+def service(name, cmdline, **more):
+    processes = [Process(name='main', cmdline=cmdline, **more)]
+    task = Task(name=name, processes=processes, resources=Resources(cpu=0.1, ram=32*MB, disk=64*MB))
+    update_config = UpdateConfig(watch_secs=0)
+    return Service(cluster='example', role='www-data', environment='prod', task=task, update_config=update_config)
+
+count = '''
+echo 0; until [ -e go ]; do sleep 0.1; done
+for i in $(seq 0 29); do seq $((i * 100 + 1)) $((i * 100 + 100)); sleep 0.1; done; sleep 600'''
+
+def rotating(backups):
+    return Logger(mode='rotate', rotate=RotatePolicy(log_size=1000, backups=backups))
+
+jobs = [
+    service('long', 'seq 100000; head -c 1300000 /dev/urandom >part; mv part "dump #1"; sleep 600'),
+    service('rotates', count, logger=rotating(50)),
+    service('loses', 'echo 0; until [ -e go ]; do sleep 0.1; done; seq 300000; touch written; sleep 600', logger=rotating(1)),
+]
+"""
+
+
+@pytest.fixture(scope="module")
+def cluster(installed):
+    with started(installed) as found:
+        found.start_agent(ip=AGENT)
+        users = write(found.base / "shiro.ini", "[users]\nann = apple, admin\n[roles]\nadmin = *\n")
+        found.url = found.start_scheduler(
+            "only", SCHEDULER, http_authentication_mechanism="BASIC", shiro_ini_path=users
+        )
+        logins = write(
+            found.base / "logins.json", json.dumps({"credentials": [{"principal": "ann", "secret": "apple"}]})
+        )
+        command = [found.root / "usr/sbin/thermos_observer", f"--ip={OWN_MACHINE}", f"--mesos-root={found.base}/agent"]
+        found.spawn("observer", *command, OBSERVER_LOGINS=str(logins), OBSERVER_LOGIN_IP=AGENT)
+        until("it leads", lambda: get(f"{found.url}/leaderhealth")[0] == 200)
+        write(found.base / ".netrc", f"machine {SCHEDULER} login ann password apple")
+        (found.base / "jobs.aurora").write_text(JOBS)
+        for name in ("long", "rotates", "loses"):
+            run(found, "job", "create", "--wait-until=RUNNING", f"example/www-data/prod/{name}", "jobs.aurora")
+        until("the observer asks for a login", lambda: get(f"http://{AGENT}:1338/main")[0] == 401)
+        yield found
+
+
+@pytest.fixture
+def page():
+    with sync_playwright() as playwright:
+        browser = playwright.chromium.launch(executable_path=shutil.which("chromium"))
+        tab = browser.new_page(http_credentials={"username": "ann", "password": "apple"})
+        tab.set_default_timeout(120_000)
+        expect.set_options(timeout=120_000)
+        errors = []
+        tab.on("pageerror", lambda error: errors.append(error))  # noqa: PLW0108 - it takes no built-in method
+        yield tab
+        assert errors == []
+
+
+def run(cluster, *arguments):
+    code, out, err = cluster.aurora(*arguments)
+    assert code == 0, out + err
+
+
+def find_sandbox(cluster, name):
+    (found,) = cluster.base.glob(f"agent/slaves/*/frameworks/*/executors/*-prod-{name}-0-*/runs/latest/sandbox")
+    return found
+
+
+def click(page, *names):
+    for name in names:
+        page.get_by_role("link", name=name, exact=True).first.click()
+
+
+def open_task(cluster, page, name):
+    page.goto(cluster.url)
+    click(page, f"www-data/prod/{name}", "sandbox")
+
+
+def test_log_is_followed_across_rotations(cluster, page):
+    open_task(cluster, page, "rotates")
+    click(page, "stdout")
+    expect(page.locator("#log")).to_have_text("0")
+    (find_sandbox(cluster, "rotates") / "go").touch()
+    expect(page.locator("#log")).to_contain_text(str(LINES))
+    assert page.locator("#log").text_content().split() == [str(number) for number in range(LINES + 1)]
+    assert (find_sandbox(cluster, "rotates") / ".logs/main/0/stdout.10").exists()
+    expect(page.locator("#earlier")).to_be_hidden()
+
+
+def test_gap_in_a_log_is_marked(cluster, page):
+    open_task(cluster, page, "loses")
+    click(page, "stdout")
+    expect(page.locator("#log")).to_have_text("0")
+    page.context.set_offline(True)
+    expect(page.get_by_role("alert")).to_contain_text("Failed to refresh")
+    sandbox = find_sandbox(cluster, "loses")
+    (sandbox / "go").touch()
+    until("all is written", (sandbox / "written").exists)
+    page.context.set_offline(False)
+    expect(page.locator("#log")).to_have_text(re.compile(r"^0\s[^\d]*lines may be missing here.*300000\s$", re.DOTALL))
+    expect(page.get_by_role("alert")).to_be_hidden()
+
+
+def test_long_log_begins_with_a_whole_line_and_a_notice_in_sight(cluster, page):
+    until("all is written", (find_sandbox(cluster, "long") / "dump #1").exists)
+    open_task(cluster, page, "long")
+    click(page, "stdout")
+    expect(page.locator("#log")).to_contain_text("100000")
+    numbers = [*map(int, page.locator("#log").text_content().split())]
+    assert numbers == [*range(numbers[0], 100_001)]
+    assert page.evaluate("scrollY") > 10_000
+    for element in (page.get_by_text("Earlier output is not shown"), page.get_by_role("link", name="download")):
+        expect(element).to_be_in_viewport()
+    page.go_back()
+    click(page, "stderr")
+    expect(page.get_by_text("This log is empty")).to_be_visible()
+
+
+def test_file_is_saved(cluster, page, tmp_path):
+    file = find_sandbox(cluster, "long") / "dump #1"
+    until("all is written", file.exists)
+    open_task(cluster, page, "long")
+    click(page, "browse sandbox", file.name)
+    expect(page.get_by_text("This file is not text")).to_be_visible()
+    with page.expect_download() as download:
+        click(page, "download")
+    download.value.save_as(tmp_path / "saved")
+    assert (download.value.suggested_filename, (tmp_path / "saved").read_bytes()) == (file.name, file.read_bytes())
+    assert page.request.get(page.url).body() == file.read_bytes()  # as a program that is given the page's address
+
+
+def test_old_link_has_a_way_back(cluster, page):
+    page.goto(f"http://{AGENT}:1338/task/www-data-prod-gone-0-1")
+    expect(page.get_by_text("Mesos deletes the sandbox of an ended task")).to_be_visible()
+    click(page, "Go to /main")
+    expect(page.get_by_role("link", name=re.compile("prod-long-0"))).to_be_visible()
+
+
+def test_open_page_gains_the_updates_and_filters_them(cluster, page):
+    page.goto(f"{cluster.url}/scheduler/example/www-data/prod/long/0")
+    page.get_by_role("searchbox").fill("running")
+    expect(page.locator("#active tbody tr")).to_be_visible()
+    (cluster.base / "more.aurora").write_text(f"{JOBS}\njobs = [job(instances=2) for job in jobs]")
+    run(cluster, "update", "start", "--wait", "example/www-data/prod/long", "more.aurora")
+    page.get_by_role("searchbox").fill("rolled_forward ann")
+    expect(page.locator("#updates tbody tr")).to_be_visible()
+    page.get_by_role("searchbox").fill("nonsense")
+    expect(page.locator("#updates tbody tr")).to_be_hidden()
+    expect(page.get_by_text("Nothing matches this filter")).to_be_visible()
