@@ -18,8 +18,8 @@ URL = re.compile(r"https?://(?:[\w.-]+|\[[\da-f:.]+\])(?::\d{1,5})?", re.ASCII |
 class Observer:
     """The observer of one agent, for one thread. scheduler is the URL of the scheduler that named the agent."""
 
-    def __init__(self, cluster: str, host: str, scheduler: str) -> None:
-        self.cluster, self.host, self.scheduler = cluster, host, scheduler
+    def __init__(self, cluster: str, host: str, scheduler: str, patience: float | None = None) -> None:
+        self.cluster, self.host, self.scheduler, self.patience = cluster, host, scheduler, patience
         self.url = observer_url(cluster, host)
         if not URL.fullmatch(self.url):
             keys = "observers, observer_scheme and observer_port"
@@ -35,7 +35,7 @@ class Observer:
         try:
             if not was_open:
                 self.connection.connect()
-                self.connection.sock.settimeout(ANSWER)
+                self.connection.sock.settimeout(self.patience or ANSWER)
             self.connection.request("GET", path, headers=self.headers)
             with self.connection.getresponse() as answer:
                 data = answer.read(LARGEST)

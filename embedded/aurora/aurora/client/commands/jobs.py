@@ -15,7 +15,7 @@ from ..watch_time import find_least_watch
 from .awaited import check_awaited
 from .command import ACTIVE, Command, Task, group_by_instance, id_of, instance_of, is_service, last_event, moment, spans
 from .launches import Launch
-from .terminal import make_safe
+from .terminal import print_table
 
 UNITS = {"numCpus": ("cpus", ""), "ramMb": ("ram", " MB"), "diskMb": ("disk", " MB"), "numGpus": ("gpus", "")}
 KILL_LIMIT = 254  # seconds for a batch, as in upstream's client
@@ -152,9 +152,7 @@ def show_briefly(jobs: list[dict[str, Any]]) -> None:
             where = [assigned.get("slaveHost") or "-", ports or "-"]
             since = moment(event.get("timestamp", 0))
             rows.append([f"{job['job']}/{instance}", task["status"], since, *where, str(failures), reason])
-    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
-    for row in rows:
-        print(make_safe("  ".join(map(str.ljust, row, widths)).rstrip()))
+    print_table(rows)
 
 
 def show(task: Task) -> None:

@@ -8,7 +8,7 @@ import pkgutil
 from typing import Any, Callable
 
 from ... import VERSION
-from . import cron, first_client, jobs, logs, quota, restarts, reverts, tasks, updates, uptime
+from . import cron, first_client, jobs, logs, quota, restarts, reverts, runs, tasks, top, updates, uptime
 from .command import Command
 from .program import Commands, run, selection
 
@@ -33,6 +33,7 @@ COMMANDS: dict[str, Callable[[Command], None]] = {
     "job open": jobs.open_,
     "job restart": restarts.restart,
     "job revert": reverts.revert,
+    "job run": runs.run,
     "job status": jobs.status,
     "quota get": quota.get,
     "sla get-job-uptime": uptime.job_uptime,
@@ -41,6 +42,7 @@ COMMANDS: dict[str, Callable[[Command], None]] = {
     "task run": tasks.run,
     "task scp": tasks.scp,
     "task ssh": tasks.ssh,
+    "task top": top.top,
     "update abort": updates.abort,
     "update info": updates.info,
     "update list": updates.list_,

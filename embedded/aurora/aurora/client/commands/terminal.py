@@ -41,3 +41,9 @@ class Lines:
             text = "\n" * self.begun + mark + text.removesuffix("\n").replace("\n", f"\n{mark}") + "\n"
         self.begun = not text.endswith("\n")
         return text
+
+
+def print_table(rows: list[list[str]]) -> None:
+    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
+    for row in rows:
+        print(make_safe("  ".join(map(str.ljust, row, widths)).rstrip()))

@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 
 from ..commands.command import spans
 from ..commands.updates import lines
+from ..copies import is_copy
 from .health import CRASHED
 from .scope import within
 
@@ -171,6 +172,8 @@ def plan(
         else:
             rows.append(cron(key, one, seen) if kind == "cron" else job(key, one, seen))
     for key in sorted({*seen.active, *seen.crons} - {*wanted}):
+        if any(map(is_copy, seen.active.get(key, {}).values())):  # of `aurora job run`, whose client ends it
+            continue
         if not only or within(key, only):
             kind = "cron" if key in seen.crons else "job"
             if kind == "job" and any(config.get("isService") for config in seen.active[key].values()):

@@ -1,0 +1,113 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The job that `aurora job run` makes. test_members.py runs such jobs."""
+
+import json
+import random
+import subprocess
+
+import pytest
+from aurora.client import copies
+from aurora.client.exit_codes import Exit
+from aurora.common.archive_command import Archive
+from aurora.executor import job as executor
+from test_commands import KEY, ok, run, world  # noqa: F401 - fixtures
+from test_many_jobs import many, service  # noqa: F401
+
+DOWNLOAD = Archive("https://example.org/a.tar", "0" * 64, "", ".").write_command()
+
+
+def make_config(processes, orders=(), is_service=True, **more):
+    listed = [{"name": name, "cmdline": "true", **settings} for name, settings in processes.items()]
+    text = {"task": {"processes": listed, "constraints": [{"order": order} for order in orders]}, **more}
+    return {
+        "job": {"role": "shop", "environment": "prod", "name": "web"},
+        "isService": is_service,
+        "resources": [{"ramMb": 64}, {"namedPort": "http"}, {"namedPort": "health"}],
+        "executorConfig": {"name": "AuroraExecutor", "data": json.dumps(text)},
+    }
+
+
+def read_copy(config, *wanted, words=("true",)):
+    """Return the job as the executor understands it."""
+    task = copies.describe_copy(config, [*words], [*wanted])["taskConfig"]
+    assigned = {"taskId": "t", "instanceId": 0, "task": {**task, "asAurora": True}}
+    return executor.read(json.dumps(assigned).encode(), "agent").job
+
+
+def list_orders(job):
+    return {"<".join(constraint.order).replace(copies.PROCESS, "COMMAND") for constraint in job.task.constraints}
+
+
+def test_the_surroundings_stay_and_what_belongs_to_a_service_goes():
+    shell = {"health_checker": {"shell": {"shell_command": "false"}}}
+    config = make_config({"serve": {}}, announce={}, health_check_config=shell, cron_schedule="* * * * *")
+    kept = {"constraints": [{"name": "host"}], "container": {"mesos": {"image": "x"}}, "tier": "preferred"}
+    config |= {**kept, "slaPolicy": {"countSlaPolicy": {}}, "maxTaskFailures": -1}
+    made = copies.describe_copy(config, ["true"], [])
+    task = made["taskConfig"]
+    assert {name: task[name] for name in kept} == kept
+    assert (task["resources"], task["isService"], task["maxTaskFailures"]) == ([{"ramMb": 64}], False, 1)
+    assert {"slaPolicy", "cronSchedule", "cron_schedule"}.isdisjoint(
+        [*made, *task, *json.loads(task["executorConfig"]["data"])]
+    )
+    job = read_copy(config)
+    assert (job.announce, job.health_check_config.health_checker.shell, job.lifecycle.http) == (None, None, None)
+
+
+def test_the_order_holds_without_the_processes_between():
+    processes = {"get": {"cmdline": DOWNLOAD}, "migrate": {}, "warm": {}, "serve": {}, "upload": {"final": True}}
+    processes["mixed"] = {"cmdline": "./migrate; echo H4sI | base64 -d | tar -xzmf -"}
+    config = make_config(processes, [["get", "migrate"], ["migrate", "warm", "serve"]])
+    assert [process.name for process in read_copy(config).task.processes] == ["get", copies.PROCESS]
+    job = read_copy(config, "warm", "serve", "upload")
+    assert list_orders(job) == {"get<COMMAND", "warm<COMMAND", "get<warm", "get<serve", "warm<serve"}
+    assert [process.name for process in job.task.processes if process.ephemeral] == ["serve"]
+
+
+def test_in_a_job_that_ends_the_command_waits_for_all_but_daemons():
+    config = make_config({"migrate": {}, "proxy": {"daemon": True}}, is_service=False)
+    assert list_orders(read_copy(config, "migrate", "proxy")) == {"migrate<COMMAND"}
+
+
+def test_any_words_reach_the_program(tmp_path):
+    pieces = ["{", "}", "{{mesos.instance}}", "{{thermos.ports[a]}}", *"'\"\\$` \n;*~#!-ü", "$(id)", "a=b"]
+    chance = random.Random(1)
+    words = ["".join(chance.choices(pieces, k=chance.randrange(6))) for _word in range(500)]
+    (process,) = read_copy(make_config({"serve": {}}), words=["printf", r"%s\0", *words]).task.processes
+    shell = ["bash", "-c", process.cmdline]
+    first, again = (subprocess.run(shell, cwd=tmp_path, capture_output=True, check=False) for _run in range(2))
+    assert first.stdout.decode().split("\0")[:-1] == words
+    assert (again.returncode, again.stdout) == (1, b"")
+
+
+def test_a_job_of_another_executor_is_refused():
+    with pytest.raises(Exit, match="cannot be copied"):
+        copies.describe_copy({"executorConfig": {"name": "own", "data": "[1]"}}, ["true"], [])
+
+
+@pytest.mark.parametrize(
+    ("words", "said"),
+    [
+        ([KEY, "ls", "-v"], "Write -- right before the command"),
+        ([KEY, "ls", "--", "x"], "Write -- right before the command"),
+        ([KEY, "--"], "required: COMMAND"),
+        ([KEY, "--with=migrate", "--", "ls"], "the job has no process migrate; its processes: "),
+        ([f"{KEY}x", "--", "ls"], "has no task to copy"),
+    ],
+)
+def test_a_wrong_command_line_starts_nothing(run, world, words, said):  # noqa: F811
+    ok(run("job", "create", KEY, "jobs.aurora"))
+    code, _out, err = run("job", "run", *words)
+    assert (code, said in err) == (6, True), err
+    assert not any(copies.is_copy(task["assignedTask"]["task"]) for task in world.scheduler.store.tasks.values())
+
+
+def test_jobs_leaves_a_copy_alone(many, aurora):  # noqa: F811
+    many.texts = {"a.aurora": service("web"), "b.aurora": service("web.run-abcdef")}
+    many.apply()
+    api = aurora.client.Api("example")
+    config = api.call("getTasksStatus", query={"jobName": "web"})["tasks"][0]["assignedTask"]["task"]
+    api.call("createJob", description=copies.describe_copy(config, ["true"], []))
+    del many.texts["b.aurora"]
+    many.remove = ["www-data"]
+    assert many.states() == {"www-data/prod/web": "same", "www-data/prod/web.run-abcdef": "remove"}
