@@ -5,12 +5,22 @@
 from __future__ import annotations
 
 import os
+import re
 import stat
 from pathlib import Path
 
 from ._durable import write_file
 
 MODE = 0o600
+
+
+def _end_for_comment(text: bytes) -> bytes:
+    """Return the text with one line break at its end. Python's netrc takes a comment after more white space for a syntax error."""
+    if not (lines := text.rstrip()):
+        return b""
+    line_break = b"\r\n" if text.endswith(b"\r\n") else b"\n"
+    ends_in_macro = re.search(rb"(?m)^[^#\n]*\bmacdef\s", re.split(rb"\n\r?\n", lines)[-1])
+    return lines + line_break * (2 if ends_in_macro else 1)  # an empty line ends a macro
 
 
 def replace_block(content: bytes, block: bytes) -> bytes:
@@ -22,9 +32,7 @@ def replace_block(content: bytes, block: bytes) -> bytes:
         start, last = sorted((places[new[0]], places[new[-1]]))
         end = last + 1
     before = b"".join(lines[:start])
-    if before and not before.endswith(b"\n"):
-        before += b"\n"
-    return before + (block if new[1:-1] else b"") + b"".join(lines[end:])
+    return (_end_for_comment(before) + block if new[1:-1] else before) + b"".join(lines[end:])
 
 
 def write_netrc(block: bytes, check_mode: bool) -> list[str]:

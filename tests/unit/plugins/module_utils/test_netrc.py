@@ -3,7 +3,10 @@
 
 from __future__ import annotations
 
+import itertools
 import os
+from netrc import NetrcParseError
+from netrc import netrc as parse_netrc
 from pathlib import Path
 
 import pytest
@@ -34,6 +37,21 @@ def netrc(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 )
 def test_only_the_block_changes(content: bytes, block: bytes, wanted: bytes) -> None:
     assert replace_block(content, block) == wanted
+
+
+def test_python_reads_the_file_with_the_block_if_it_read_the_file_before(netrc: Path) -> None:
+    parts = [b"", b"machine mine login me password pw", b"macdef init\nbin\n\n", b"# no macdef here\n"]
+    block, tried = BEGIN + b"machine ours login operator password hush\n" + END, 0
+    for first, last, end in itertools.product(parts, parts, [b"", b" ", b"\n", b" \n", b"\n\n", b"\r\n\r\n"]):
+        netrc.write_bytes(first + b"\n" * first.endswith(b"pw") + last + end)
+        try:
+            before = parse_netrc(netrc)
+        except NetrcParseError:
+            continue
+        assert [write_netrc(block, check_mode=False) for _run in range(2)] == [[str(netrc)], []]
+        after, tried = parse_netrc(netrc), tried + 1
+        assert (after.hosts.pop("ours")[2], after.hosts, after.macros) == ("hush", before.hosts, before.macros)
+    assert tried > 80
 
 
 def test_check_mode_and_an_empty_block_create_no_file(netrc: Path) -> None:
