@@ -11,13 +11,11 @@ import contextlib
 import datetime
 import fcntl
 import hashlib
-import ipaddress
 import os
 import re
 import secrets
 import ssl
-import tempfile
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from ansible import constants
@@ -25,6 +23,15 @@ from ansible_collections.aurora.cluster.plugins.module_utils._durable import wri
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import is_first_time, warn
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security import certificates, vault
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security.certificates import pem
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.verification import (
+    certificate_names,
+    encode_name,
+    find_extension,
+    greet,
+    list_uncovered,
+    may_sign,
+    names_other_key,
+)
 
 try:
     from cryptography import x509
@@ -228,19 +235,50 @@ class Secrets:
                     constraints = x509.BasicConstraints(ca=True, path_length=0)
                     builder = _builder(name, name, key, AUTHORITY_DAYS).add_extension(constraints, critical=True)
                     builder = builder.add_extension(_signing(), critical=True)
-                    self._write("ca.key", pem(key))
-                    self._write("ca.crt", pem(builder.sign(key, hashes.SHA256())))
+                    self._write_authority(pem(key), pem(builder.sign(key, hashes.SHA256())))
         return self._load("ca.crt", certificates.certificates_to_deploy)
 
-    def certificate(self, host: str, names: list[str]) -> tuple[str, str]:
-        """Return a machine's certificate and key, made or renewed if the authority's key is there to sign one."""
+    def _write_authority(self, key: str, certificate: str) -> None:
+        try:
+            self._write("ca.key", key)
+            self._write("ca.crt", certificate)
+        finally:
+            if not os.path.exists(self.path("ca.crt")):  # the next run would take a lone key for a user's
+                with contextlib.suppress(FileNotFoundError):
+                    os.remove(self.path("ca.key"))
+
+    def certificate(self, host: str, names: list[str], aliases: Sequence[str] = ()) -> tuple[str, str]:
+        """Return a machine's certificate and key, made or renewed if the authority's key is there to sign one.
+
+        aliases: more names for a certificate that is issued here. No daemon needs them.
+        """
         self.authority()
-        authority = self._load("ca.crt", certificates.certificates)[0]
-        if self.data("ca.key") is not None and self._problem(host, names, authority, RENEW_DAYS):
+        if self.data("ca.key") is not None and self._is_due(host, names, aliases):
             with self._locked():
-                if self._problem(host, names, authority, RENEW_DAYS):
-                    self._issue(host, names, authority)
+                if self._is_due(host, names, aliases):
+                    self._issue(host, [*names, *self._select_signable(host, aliases)])
         return self._deployed(host)
+
+    def _is_due(self, host: str, names: list[str], aliases: Sequence[str] = ()) -> bool:
+        if self._problem(host, names, self._load("ca.crt", certificates.certificates)[0], RENEW_DAYS):
+            return True
+        found = self._load(f"{host}.crt", certificates.certificates)[0]
+        return _is_generated(found, host) and bool(self._select_signable(host, list_uncovered(found, aliases)))
+
+    def _select_signable(self, host: str, aliases: Sequence[str]) -> list[str]:
+        """One name outside of an authority's name constraints would make the whole certificate invalid."""
+        if not aliases or not find_extension(self._load("ca.crt", certificates.certificates), x509.NameConstraints):
+            return [*aliases]
+        return [alias for alias in aliases if not self._try_authority(host, [alias])]
+
+    def list_missing_aliases(self, host: str, names: list[str], aliases: Sequence[str]) -> list[str]:
+        """Return the aliases that the machine's certificate will lack after a run."""
+        if not aliases or self.data("ca.crt") is None:
+            return []
+        if self.data("ca.key") is not None and self._is_due(host, names, aliases):
+            signable = self._select_signable(host, aliases)
+            return [alias for alias in aliases if alias not in signable]
+        return list_uncovered(self._load(f"{host}.crt", certificates.certificates)[0], aliases)
 
     def _deployed(self, host: str) -> tuple[str, str]:
         """Return a machine's certificate and key as daemons get them; empty ones where a user's are missing, which preflight refuses."""
@@ -248,20 +286,51 @@ class Secrets:
         certificate, key = ("" if self.data(name) is None else self._load(name, how) for name, how in ways.items())
         return certificate, key
 
-    def _issue(self, host: str, names: list[str], authority: x509.Certificate) -> None:
-        signer = self._load("ca.key", certificates.key)
-        key = rsa.generate_private_key(65537, 2048)
+    def _sign(self, host: str, names: list[str], key: rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey) -> str:
+        authority, signer = self._load("ca.crt", certificates.certificates)[0], self._load("ca.key", certificates.key)
         usage = x509.ExtendedKeyUsage([ExtendedKeyUsageOID.SERVER_AUTH, ExtendedKeyUsageOID.CLIENT_AUTH])
         builder = _builder(_name(host[:64]), authority.subject, key, HOST_DAYS).add_extension(usage, critical=False)
         signed_by = x509.AuthorityKeyIdentifier.from_issuer_public_key(authority.public_key())
+        if identifier := find_extension([authority], x509.SubjectKeyIdentifier):  # an authority chooses it freely
+            signed_by = x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(identifier)
         builder = builder.add_extension(signed_by, critical=False)
-        builder = builder.add_extension(x509.SubjectAlternativeName([_general(name) for name in names]), critical=False)
+        builder = builder.add_extension(
+            x509.SubjectAlternativeName([encode_name(name) for name in names]), critical=False
+        )
+        digest = hashes.SHA256() if hasattr(signer, "key_size") else None  # Ed25519 has its own
+        return pem(builder.sign(signer, digest))
+
+    def _issue(self, host: str, names: list[str]) -> None:
+        key = rsa.generate_private_key(65537, 2048)
+        certificate = self._sign(host, names, key)
         for name in (f"{host}.crt", f"{host}.key"):  # it may be a user's own
             if self.data(name) is not None:
                 os.replace(self.path(name), self.path(f"{name}.old"))
         self._write(f"{host}.key", pem(key))
-        digest = hashes.SHA256() if hasattr(signer, "key_size") else None  # Ed25519 has its own
-        self._write(f"{host}.crt", pem(builder.sign(signer, digest)))
+        self._write(f"{host}.crt", certificate)
+
+    def _try_authority(self, host: str, names: list[str]) -> str:
+        """Say why machines would refuse a certificate that the authority signs for these names. The trial certificate is discarded."""
+        key = ec.generate_private_key(ec.SECP256R1())  # much faster than RSA
+        try:
+            greet(self.authority(), self._sign(host, names, key), pem(key))
+        except ssl.SSLError as error:
+            return str(getattr(error, "verify_message", None) or error.reason or error)
+        return ""
+
+    def _authority_problem(self, host: str, names: list[str]) -> str:
+        """Say why a user's authority cannot sign for this machine."""
+        if _made(self.data("ca.crt") or b"") or not (reason := self._try_authority(host, names)):
+            return ""
+        if not self._is_due(host, names):
+            # Only ZooKeeper's ensembles show client certificates, so other clusters work with an authority for servers.
+            with contextlib.suppress(ssl.SSLError):
+                greet(self.authority(), *self._deployed(host), is_mutual=False)
+                return ""
+        return (
+            f"contains a ca.crt whose certificates other machines would not accept ({reason}): use an authority that may sign "
+            "for servers and clients, with each machine's name and addresses. To get a generated authority, move ca.crt and ca.key away"
+        )
 
     def _problem(self, host: str, names: list[str], authority: x509.Certificate | None, days: int = 0) -> str:
         """Say what keeps a machine's certificate from being used; empty when nothing does. authority: who has to have signed it."""
@@ -289,14 +358,16 @@ class Secrets:
                 found.verify_directly_issued_by(authority)
         except (TypeError, ValueError, InvalidSignature):  # the first for a key of another kind
             return f"contains {host}.crt, which was not signed by ca.crt"
+        if authority and names_other_key(found, authority):  # as releases before 2.0 wrote it for some authorities
+            return f"contains {host}.crt, whose authority key identifier does not match ca.crt"
         if early := certificates.describe_early(found, _now()):
             return f"contains {host}.crt, which {early}: wait until then, or correct the controller's clock"
-        if days and found.not_valid_after_utc - found.not_valid_before_utc == datetime.timedelta(days=HOST_DAYS):
-            days = RENEW_OWN_DAYS if found.subject == _name(host[:64]) else days
+        if days and _is_generated(found, host):
+            days = RENEW_OWN_DAYS
         if found.not_valid_after_utc < _now() + datetime.timedelta(days=days):
             return f"contains {host}.crt, which is valid only until {found.not_valid_after_utc:%F}"
         known = [name.lower() for name in certificate_names(found)]
-        absent = [name for name in names if str(_general(name).value).lower() not in known]
+        absent = [name for name in names if str(encode_name(name).value).lower() not in known]
         return (
             f"contains {host}.crt, which is not valid for {', '.join(absent)} (subject alternative names: "
             f"{', '.join(certificate_names(found)) or 'none'})"
@@ -307,7 +378,7 @@ class Secrets:
     def _refusal(self, host: str) -> str:
         """Say why machines with a user's certificates would not accept this one; they are asked as daemons ask, by OpenSSL."""
         try:
-            _greet(self.authority(), *self._deployed(host))
+            greet(self.authority(), *self._deployed(host))
         except ssl.SSLCertVerificationError as error:
             if error.verify_code in NOT_SIGNED:
                 return f"contains {host}.crt, which was not signed by ca.crt or by an intermediate CA included in {host}.crt"
@@ -345,7 +416,7 @@ class Secrets:
             return f"contains a ca.crt that expired on {signers[0].not_valid_after_utc:%F}"
         if early := certificates.describe_early(signers[0], _now()):
             return f"contains a ca.crt that {early}: replace the authority, or correct the controller's clock"
-        if not _may_sign(signers[0]):
+        if not may_sign(signers[0]):
             return "contains a ca.crt that is not a CA certificate"
         above = {one.issuer for one in signers if one.subject == signers[0].subject}
         if not above & {one.subject for one in signers}:
@@ -356,36 +427,15 @@ class Secrets:
                 same = self._load("ca.key", certificates.key).public_key() == signers[0].public_key()
             except ValueError as error:
                 return f"contains an {error}"
-            return "" if same else "contains ca.key, which does not match ca.crt"
+            return self._authority_problem(host, names) if same else "contains ca.key, which does not match ca.crt"
         if self.data(f"{host}.crt") is None and certificates.has_key(self.data("ca.crt") or b""):
             return f"is missing {host}.crt. To generate the certificate using the key in ca.crt, copy ca.crt to ca.key"
         return self._problem(host, names, None) or self._refusal(host)
 
 
-def _greet(authority: str, certificate: str, key: str) -> None:
-    """Have a client and a server with these texts begin to speak TLS; ssl.SSLError where one does not accept the other."""
-    there, back = ssl.MemoryBIO(), ssl.MemoryBIO()
-    ends = []
-    with tempfile.TemporaryDirectory() as directory:  # its owner's alone; OpenSSL reads keys from files only
-        for name, text in {"authority": authority, "own": key + certificate}.items():
-            with open(os.path.join(directory, name), "w", encoding="utf-8", opener=_private) as stream:
-                stream.write(text)
-        for side, ways in ((ssl.PROTOCOL_TLS_CLIENT, (back, there)), (ssl.PROTOCOL_TLS_SERVER, (there, back))):
-            context = ssl.SSLContext(side)
-            context.check_hostname, context.verify_mode = False, ssl.CERT_REQUIRED
-            context.load_verify_locations(os.path.join(directory, "authority"))
-            context.load_cert_chain(os.path.join(directory, "own"), password="")
-            ends.append(context.wrap_bio(*ways, server_side=side == ssl.PROTOCOL_TLS_SERVER))
-    for end in ends * 2:
-        with contextlib.suppress(ssl.SSLWantReadError):  # it waits for the other
-            end.do_handshake()
-
-
-def _may_sign(certificate: x509.Certificate) -> bool:
-    try:
-        return certificate.extensions.get_extension_for_class(x509.BasicConstraints).value.ca
-    except x509.ExtensionNotFound:
-        return False
+def _is_generated(certificate: x509.Certificate, host: str) -> bool:
+    lifetime = certificate.not_valid_after_utc - certificate.not_valid_before_utc
+    return lifetime == datetime.timedelta(days=HOST_DAYS) and certificate.subject == _name(host[:64])
 
 
 def _made(certificate: bytes) -> bool:
@@ -403,21 +453,6 @@ def _now() -> datetime.datetime:
 
 def _name(text: str) -> x509.Name:
     return x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, text)])
-
-
-def _general(name: str) -> x509.GeneralName:
-    try:
-        return x509.IPAddress(ipaddress.ip_address(name.partition("%")[0]))  # a zone is the controller's own matter
-    except ValueError:
-        return x509.DNSName(name if name.isascii() else name.encode("idna").decode())
-
-
-def certificate_names(certificate: x509.Certificate) -> list[str]:
-    try:
-        found = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
-    except x509.ExtensionNotFound:
-        return []
-    return [str(name.value) for name in found]
 
 
 def _signing() -> x509.KeyUsage:

@@ -84,6 +84,7 @@ def zookeeper(host: str, port: int) -> dict[str, object]:
 def read_certificate(host: str, port: int, authority: str, _period: int) -> dict[str, object]:
     """Return when the certificate that a daemon presents expires, and when the authority expires."""
     context = ssl.create_default_context(cafile=authority)
+    context.verify_flags &= ~ssl.VERIFY_X509_STRICT  # Python 3.13 would refuse certificates that the daemons accept
     with (
         socket.create_connection((host, port), TIMEOUT) as plain,
         context.wrap_socket(plain, server_hostname=host) as tls,

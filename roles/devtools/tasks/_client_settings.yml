@@ -20,18 +20,11 @@
   block:
     # A scheduler rejects a wrong password also in a call that needs no login.
     - name: Try the login
-      ansible.builtin.uri:
-        url: "{{ (hostvars | aurora.cluster._client_settings({'aurora_scheduler': [inventory_hostname]}, '', false)).scheduler_uris[0] }}/api"
-        method: POST
-        headers: {Content-Type: application/x-thrift}
-        body: '{{ [1, "getRoleSummary", 1, 0, {}] | to_json(separators=[",", ":"]) }}'
-        url_username: "{{ __devtools_login or omit }}"
-        url_password: "{{ __devtools_password if _common_secured else omit }}"
-        force_basic_auth: "{{ _common_secured }}"
-        ca_path: "{{ _common_authority if _common_tls else omit }}"
-        follow_redirects: none
-        use_netrc: false
-        use_proxy: false
+      aurora.cluster.scheduler_login:
+        url: "{{ (hostvars | aurora.cluster._client_settings({'aurora_scheduler': [inventory_hostname]}, '', false)).scheduler_uris[0] }}"
+        login: "{{ __devtools_login if _common_secured else omit }}"
+        password: "{{ __devtools_password if _common_secured else omit }}"
+        authority: "{{ _common_authority if _common_tls else omit }}"
       register: __devtools_tried
       failed_when: false # only the leader answers
 

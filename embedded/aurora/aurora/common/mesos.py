@@ -36,6 +36,7 @@ def tls(attempt=0, upgrade=False):
         return None
     try:
         context = ssl.create_default_context(cafile=given.get("CA_FILE"), capath=given.get("CA_DIR"))
+        context.verify_flags &= ~ssl.VERIFY_X509_STRICT  # Python 3.13 would refuse certificates that the daemons accept
         if not on & {"VERIFY_SERVER_CERT", "VERIFY_CERT"}:
             context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
         if given.get("CERT_FILE"):

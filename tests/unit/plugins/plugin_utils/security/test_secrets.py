@@ -240,7 +240,7 @@ def signed(subject, key, issuer, issuer_key, *extensions, begin=0):
 
 
 def of_one(issuer, key, *extensions, **when):
-    names = x509.SubjectAlternativeName([secrets._general(name) for name in ("ONE", *NAMES[1:])])
+    names = x509.SubjectAlternativeName([secrets.encode_name(name) for name in ("ONE", *NAMES[1:])])
     return signed("one", ONE, issuer, key, names, *extensions, **when)
 
 
