@@ -86,6 +86,7 @@ CONNECTIONS = {
     "pipe": ["{w} | {r}"],
     "three": ["{w} | grep --line-buffered row | {r}"],
     "output": ["exec > >({r}); {background} {w}"],
+    "output_copied": ["exec > >({r}); exec > >(tee copy); {w}"],
     "input": ["{r} < <({w})"],
     "fifo": ["{r} <../fifo & exec >../fifo; {background} {w}"],
     "argument": ["{r} <({w})"],
@@ -150,18 +151,13 @@ class Excuse(NamedTuple):
 
 
 EXCEPTIONS = {
-    "dump without wait": Excuse(
-        "forgotten(_step)?/.*/(output|fifo)/commits",
-        {"false_end"},
-        "No rule can tell `exec > >(upload); dump & exit 0` from a script with `tunnel &`. The status names the dump.",
-    ),
     "parent ends only the writer": Excuse(
         "stopped/.*/waiting_trap/commits",
         {"false_end"},
         "A supervisor does the same in order to let `gzip` finish. The status names the reader.",
     ),
     "buffer": Excuse(
-        "(stopped|neighbour|fails_background).*/(sed|gzip)",
+        "(stopped|neighbour|fails_background|background/|step/).*/(sed|gzip)",
         {"named_loss"},
         "The reader would need the end of its input, which an upload must not get.",
     ),
@@ -215,6 +211,8 @@ def list_shapes():
     yield from combine(["neighbour"], ["aborts", "graceful"], ["pipe", "process"])
     left_behind = ["abandoned", "forgotten", "forgotten_step"]
     yield from combine(left_behind, ["dies"], [*IN_ONE_SHELL, "argument"], ["loader", "commits", "slow"])
+    yield from combine(["forgotten", "forgotten_step"], ["dies"], ["output_copied"], ["loader", "commits"])
+    yield from combine(["forgotten", "forgotten_step"], ["dies"], ["process", "process_by_name"], ["commits"])
     yield from combine(["itself"], ["all"], [*IN_ONE_SHELL, "argument", "process", "process_by_name"])
     yield from combine(
         ["background", "step", "fails", "fails_background", "fails_retried"], ["all"], ["output", "fifo"]
@@ -299,6 +297,15 @@ def run_shape(shape, place):
     finish(*made.run()[:2])
 
 
+def is_filter_held(shape):
+    """Return whether the script succeeds, and a program that does not end holds the pipe of a filter that may commit."""
+    if shape.ending not in ("forgotten", "forgotten_step", "background", "step") or shape.reader in ("tee", "trapped"):
+        return False
+    if shape.connection.startswith("process"):  # at the task's end, the reader is stopped like any process
+        return shape.ending == "forgotten_step"
+    return shape.connection in ("output", "output_copied", "fifo")
+
+
 def find_faults(shape, state, message, files):
     stored = files.get("stored", b"")
     if shape.reader in ("gzip", "trapped"):
@@ -306,7 +313,8 @@ def find_faults(shape, state, message, files):
     has_lost = len(files["acked"]) > stored.count(b"\n")
     is_named = bool(re.search("Stopped before the end of their input: program|Killed with SIGKILL", message))
     is_whole = "complete" in files
-    has_succeeded = shape.ending in ("itself", "background", "step")
+    is_held = is_filter_held(shape)
+    has_succeeded = shape.ending in ("itself", "background", "step") and not is_held
     # Nothing is lost, and no reader buffers.
     is_plain = shape.ending == "itself" or (shape.reader == "tee" and shape.connection != "three" and not has_lost)
     faults = {
@@ -321,7 +329,8 @@ def find_faults(shape, state, message, files):
         "false_alarm": is_plain and "Stopped before" in message and not find_excuses(shape),
         # Property 3
         "no_end": has_succeeded and shape.reader == "commits" and "committed" not in files,
-        "wrong_state": state not in (ENDINGS[shape.ending].state, "HANGS"),
+        "wrong_state": state not in ("FAILED" if is_held else ENDINGS[shape.ending].state, "HANGS"),
+        "wrong_advice": is_held != ("`wait $!`" in message),
         # Property 4
         "overdue": state == "HANGS",
         "sigkill": "SIGKILL" in message or "final" not in files,

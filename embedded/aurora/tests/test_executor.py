@@ -167,6 +167,32 @@ def test_finished_job_stays_finished_at_a_shutdown_during_its_final_process(agen
     assert agent.states()[-1] == "TASK_FINISHED"
 
 
+def start_filter(execute, handler):
+    """The filter writes its pid when its script has been gone for a while, and then works until the file `go` exists."""
+    work = "cat; sleep 2; echo $BASHPID >pid; until [ -e go ]; do sleep 0.05; done"
+    script = {"name": "dump", "cmdline": f"exec > >(trap {handler} TERM; {work}); echo row"}
+    return execute(script, task={"finalization_wait": 80}, script=SLOW_TO_STOP)
+
+
+@pytest.mark.parametrize(("handler", "state"), [("-", "FAILED"), ("'exit 0'", "FAILED"), ("''", "FINISHED")])
+def test_job_fails_if_a_shutdown_cuts_its_filter_short(agent, execute, handler, state):
+    program = start_filter(execute, handler)
+    for pid in (program.pid, await_pid(program)):
+        os.kill(pid, signal.SIGTERM)
+    (program.sandbox / "go").touch()
+    assert program.wait(50) == 0
+    assert agent.states()[-1] == f"TASK_{state}"
+
+
+def test_job_fails_if_the_agent_shuts_it_down_before_its_filter_has_finished(agent, execute):
+    program = start_filter(execute, "''")
+    await_pid(program)
+    agent.send({"type": "SHUTDOWN"})
+    assert program.wait(50) == 0
+    assert agent.states()[-1] == "TASK_FAILED"
+    assert agent.updates[-1]["message"].startswith("A shutdown came before the task's filters had finished.")
+
+
 def test_executor_without_a_task_leaves(execute):
     assert execute(script=IMPATIENT).wait(50) == 0
 

@@ -14,6 +14,7 @@ from .processes import handles_signal, name_program
 # These programs keep nothing back, so the status need not name them.
 COPIERS = {"cat", "tee", "logger", "ts", "rotatelogs", "cronolog", "multilog", "svlogd", "s6-log"}
 NAMED = 10  # programs in a sentence
+REMEDIES = "End the script with `wait $!`, or start the program with `>/dev/null 2>&1`."
 
 
 def list_programs(opening: str, programs: set[str]) -> list[str]:
@@ -27,6 +28,7 @@ class Losses:
         self.readers: dict[PipeId, str] = {}  # only the first of each pipe; its children have merely inherited the pipe
         self.background: set[str] = set()
         self.unwarned: set[str] = set()
+        self.holders: set[str] = set()  # they still had a filter's pipe after the end of their script
 
     def note_readers(self, pid: int, pipes: dict[PipeId, Pipe], held: Container[PipeId], is_filter: bool) -> None:
         """Note what this process reads, right before its signal. held: the pipes whose end the executor keeps back."""
@@ -57,6 +59,9 @@ class Losses:
             if any(pipe.is_input_of(reader) for reader in pipe.readers & spared):
                 self.background |= {name_program(pid) for pid in pipe.writers & pids}
 
+    def note_holders(self, pids: set[int]) -> None:
+        self.holders |= {name_program(pid) for pid in pids}
+
     def note_unwarned(self, pids: set[int]) -> None:
         """Note readers whose input ends without a signal, because their parent has ended only the writer."""
         self.unwarned |= {name_program(pid) for pid in pids} - COPIERS
@@ -69,6 +74,8 @@ class Losses:
         return False
 
     def describe(self) -> list[str]:
-        sentences = list_programs("Stopped before the end of their input", {*self.readers.values()})
+        sentences = list_programs("Still held a filter's pipe after the end of the script", self.holders)
+        sentences += [REMEDIES] if self.holders else []
+        sentences += list_programs("Stopped before the end of their input", {*self.readers.values()})
         sentences += list_programs("Saw a normal end of input during the stop", self.unwarned)
         return sentences + list_programs("Ended in the background, so their output may be incomplete", self.background)

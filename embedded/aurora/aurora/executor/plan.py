@@ -73,6 +73,12 @@ class Plan:
         elif code > 0 and 0 < process.max_failures <= self.failures[name]:
             (self.done if process.ephemeral else self.failed).add(name)
 
+    def fail(self, name: str) -> None:
+        """Count a process that is done as failed after all. It is not run again."""
+        if name in self.done and not self.processes[name].ephemeral:
+            self.done.remove(name)
+            self.failed.add(name)
+
     def _ready(self) -> list[str]:
         """Return those that wait for nothing but their time."""
         settled = self.running | self.done | self.failed

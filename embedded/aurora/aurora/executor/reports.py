@@ -78,5 +78,10 @@ class Checkpoint:
         self.processes[name].update(state=state, code=code)
         self.write()
 
+    def fail(self, name: str) -> None:
+        """The last run has failed, whatever its exit code."""
+        self.processes[name]["state"] = self.processes[name]["runs"][-1]["state"] = FAILED
+        self.write()
+
     def finish(self, state: str) -> None:
         self.write(state=state, ended=time.time())
