@@ -342,6 +342,46 @@ def test_an_old_copy_beneath_the_mount_excuses_nothing(arrange, tmp_path):
     assert try_start() == look(directory)["mounts"]["refusal"] != ""
 
 
+@pytest.mark.parametrize(("way", "is_absolute"), [("disk/agent", True), ("links/second/agent", False)])
+def test_a_link_beneath_the_mount_is_a_move_only_if_it_is_newer_than_the_record(way, is_absolute, tmp_path):
+    directory, point = tmp_path / way, tmp_path / "disk"
+    link = point / ("agent" if way == "disk/agent" else "data")
+    target = tmp_path / "former" if is_absolute else "../former"
+    store_state(tmp_path / ("former" if way == "disk/agent" else "former/agent"))
+    (tmp_path / "link").symlink_to("disk/data/")
+    (tmp_path / "links").mkdir()
+    (tmp_path / "links/second").symlink_to("../link")
+    point.mkdir()
+    link.symlink_to(target)
+    mount_disk(point)
+    link.mkdir()
+    deploy(directory)
+    assert not try_start()
+
+    call("umount", point)
+    assert f"{point} is not mounted" in try_start()
+    assert try_start() == look(directory)["mounts"]["refusal"] == deploy(directory)["msg"]
+    assert look(directory, serves=True)["mounts"]["absent"] == [str(point)]
+
+    link.unlink()
+    link.symlink_to(target)
+    assert not try_start()
+    assert not look(directory)["mounts"]["refusal"]
+    assert deploy(directory)["changed"]
+
+
+def test_an_old_link_that_has_moved_with_the_data_is_no_obstacle(tmp_path):
+    mount_disk(point := tmp_path / "disk")
+    deploy(directory := point / "data/agent")
+    call("umount", point)
+    mount_disk(point / "data")
+    store_state(point / "data/agent-2")
+    directory.symlink_to("agent-2")
+    os.utime(directory, (0, 0), follow_symlinks=False)  # as after `cp --archive`
+    assert not try_start()
+    assert not look(directory)["mounts"]["refusal"]
+
+
 @pytest.mark.parametrize("old_record", ["", "disk\t/proc\t/proc/agent\n"])
 def test_a_disk_at_var_lib_is_missed(old_record):
     store_state(directory := Path("/var/lib/agent"))

@@ -33,11 +33,30 @@ find_device() {{
     findmnt --noheadings --raw --types noautofs --output MAJ:MIN "${{2:---mountpoint}}" "$1" | tail -n 1
 }}
 
-has_moved() {{
-    case $(realpath -m "$directory")/ in
-        "$point"/*) [ "$(find_device "$directory" --target)" != "$(find_device "$point" --target)" ] || return 1 ;;
+is_uncovered() {{
+    case $(realpath -m "$1")/ in
+        "$point"/*) [ "$(find_device "$1" --target)" = "$(find_device "$point" --target)" ] ;;
+        *) false ;;
     esac
-    (cd "$directory" && ls -d {state_files}) 2>/dev/null | grep -q .
+}}
+
+# A link beneath the mount point that is older than the record was hidden by the mount, and leads to an old copy.
+passes_old_link() (
+    path=$1/.
+    while parent=$(dirname "$path") && [ "$parent" != "$path" ]; do
+        if [ -L "$path" ]; then
+            is_uncovered "$parent" && [ -z "$(find "$path" -newer "$(ls -t {records} 2>/dev/null | head -n 1)")" ] && exit 0
+            target=$(readlink "$path")
+            case $target in /*) ;; *) target=$parent/$target ;; esac
+            passes_old_link "$target" && exit 0
+        fi
+        path=$parent
+    done
+    exit 1
+)
+
+has_moved() {{
+    (cd "$directory" && ls -d {state_files}) 2>/dev/null | grep -q . && ! is_uncovered "$directory" && ! passes_old_link "$directory"
 }}
 
 # systemd gives up on a disk after 90 s, and does not mount it when it comes later. A disk that somebody has unmounted stays unmounted.

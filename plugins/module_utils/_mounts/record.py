@@ -67,11 +67,25 @@ def find_entries(directories: Collection[str]) -> list[Entry]:
     return sorted(set(entries))
 
 
-def has_moved(entry: Entry, component: str, mounts: list[table.Mount]) -> bool:
-    """Return whether the directory holds the data, and a link or a deeper mount leads it away from what the absent mount has uncovered."""
-    place, patterns = os.path.realpath(entry.directory), COMPONENTS[component].state_files
+def _is_uncovered(place: str, entry: Entry, mounts: list[table.Mount]) -> bool:
     is_on_same_device = table.find_device_of(place, mounts) == table.find_device_of(entry.point, mounts)
-    if table.is_within(place, entry.point) and is_on_same_device:
+    return table.is_within(place, entry.point) and is_on_same_device
+
+
+def _is_old_link(place: str, entry: Entry, component: str, mounts: list[table.Mount]) -> bool:
+    """Return whether the absent mount has uncovered a link that it hid when the record was written."""
+    if not os.path.islink(place) or not _is_uncovered(os.path.dirname(place), entry, mounts):
+        return False
+    records = filter(os.path.exists, locate_records(component))
+    return any(os.lstat(place).st_mtime_ns <= os.stat(record).st_mtime_ns for record in records)
+
+
+def has_moved(entry: Entry, component: str, mounts: list[table.Mount]) -> bool:
+    """Return whether the directory holds the data, and a new link or a deeper mount leads it away from what the absent mount has uncovered."""
+    place, patterns = os.path.realpath(entry.directory), COMPONENTS[component].state_files
+    if _is_uncovered(place, entry, mounts):
+        return False
+    if any(_is_old_link(link, entry, component, mounts) for link in table.list_places(entry.directory)):
         return False
     return any(glob.glob(os.path.join(glob.escape(place), pattern)) for pattern in patterns)
 
