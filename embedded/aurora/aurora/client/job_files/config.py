@@ -21,7 +21,7 @@ with warnings.catch_warnings():
     from pystachio import Empty, Ref
     from pystachio.config import Config, FileExecutor, exec_function, relativize
 
-    from . import describe, misfit, python2, schema, stand_ins, unpack
+    from . import describe, misfit, python2, schema, stand_ins, templates, unpack
 
     if sys.modules["pkg_resources"] is None:
         del sys.modules["pkg_resources"]
@@ -46,6 +46,8 @@ UPSTREAMS += ["apache.aurora.config.schema.base", "apache.thermos.config", "apac
 UPSTREAMS += ["twitter", "twitter.common", "gen.apache.aurora.api.ttypes", "gen.apache.aurora.api.constants"]
 # ResponseCode.OK and its like, which hooks compare with what a scheduler answers.
 WORDS = {name: types.SimpleNamespace(**{word: word for word in values}) for name, values in ENUMERATIONS.items()}
+
+templates.limit_expansion()
 
 
 class ConfigError(Exception):
@@ -118,7 +120,7 @@ def told(path: str) -> Iterator[None]:
         with warnings.catch_warnings():
             warnings.simplefilter("error", BytesWarning)  # of b'…' in a command
             yield
-    except (ConfigError, describe.JobError) as error:
+    except (ConfigError, describe.JobError, templates.ExpansionError) as error:
         raise ConfigError(f"{path}: {error}") from None
     except UnreadableError as error:
         raise ConfigError(str(error)) from None
