@@ -10,6 +10,7 @@ import subprocess
 import sys
 import time
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
@@ -255,6 +256,24 @@ def test_a_machine_may_filter_one_that_it_does_not_know_yet(monkeypatch, filteri
 
     monkeypatch.setattr(wait_machines, "ask", ask)
     assert set(wait_machines.cut_off(Path("ssh_config"), machines, [*machines])) == lost
+
+
+@pytest.mark.parametrize(("comes_back", "reason"), [(False, "its process has ended"), (True, "")])
+def test_the_wait_ends_with_the_machines_process_unless_it_reboots(tmp_path, monkeypatch, comes_back, reason):
+    (home := tmp_path / "machines/one").mkdir(parents=True)
+    subprocess.run(["sh", "-c", "echo $$ >process.pid"], cwd=home, check=True)
+    clock = [0]
+
+    def ssh(command, **_more):
+        clock[0] += 1
+        if comes_back and clock[0] == 3:
+            (home / "process.pid").write_text(str(os.getpid()))
+        return subprocess.CompletedProcess(command, 0 if comes_back and clock[0] > 20 else 255, "", "No route to host")
+
+    monkeypatch.setattr(wait_machines, "time", SimpleNamespace(monotonic=lambda: clock[0], sleep=lambda _seconds: None))
+    monkeypatch.setattr(wait_machines.subprocess, "run", ssh)
+    assert wait_machines.ask(tmp_path / "ssh_config", "one", "true", 600) == reason
+    assert clock[0] < 30
 
 
 def test_the_time_limit_of_a_path_says_nothing_about_the_boot(tmp_path, monkeypatch):
