@@ -74,4 +74,7 @@ aurora_cluster:
         # A host name, or "*" for all others, to a job with `announce`; docs/services.md.
         cluster_balancer_routes:
           "*": www-data/prod/hello_web
+        cluster_balancer_local: "{{ 'mesos_slave' in group_names }}"
       hosts: {devtools1: }
+      # With the next line, each agent serves the TCP routes to its own tasks.
+      # children: {mesos_slave: }

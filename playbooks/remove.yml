@@ -51,16 +51,24 @@
   strategy: ansible.builtin.linear
   any_errors_fatal: true
   become: true
+  vars:
+    __local: "{{ ['cluster_balancer'] | intersect(group_names) if 'cluster_balancer_local' | aurora.cluster._read else [] }}"
   tasks:
     - name: Deregister and stop the agent
       ansible.builtin.include_role:
         name: aurora.cluster.mesos_slave
         tasks_from: absent
 
+    - name: Uninstall the load balancer that served only the agent's tasks
+      ansible.builtin.include_role:
+        name: aurora.cluster.cluster_balancer
+        tasks_from: uninstall
+      when: __local | length > 0
+
     - name: Record that the machine is leaving the cluster
       ansible.builtin.set_fact:
         __aurora_cluster_left: true
-      when: group_names | intersect('all' | aurora.cluster._components) == ['mesos_slave']
+      when: group_names | intersect('all' | aurora.cluster._components) | difference(__local) == ['mesos_slave']
 
 - name: Stop monitoring the removed agents
   hosts: "{{ groups['cluster_monitoring'] | default(groups['devtools'] | default([]), true) | default('all:!all', true) }}"

@@ -90,6 +90,10 @@
         lines: "{{ __aurora_cluster_updates.table }}"
       run_once: true
 
+    - name: Name the TCP routes that lose connections
+      ansible.builtin.include_tasks: plays/tasks/name_connections.yml
+      when: inventory_hostname in __aurora_cluster_updates.balancers
+
     - name: Show which jobs can delay a drain
       ansible.builtin.include_role:
         name: aurora.cluster.mesos_slave
@@ -171,7 +175,7 @@
   vars: *proxy
   tasks: *turn
 
-- name: Update the machines that host ensemble members or load balancers, one at a time
+- name: Update the machines that host ensemble members or public load balancers, one at a time
   hosts: "{{ query('aurora.cluster.plan', 'machine_updates', 'members') }}"
   gather_facts: false
   strategy: ansible.builtin.linear

@@ -7,7 +7,7 @@ aurora_cluster_job_roles:
     uid: 2001
     directories: ["mesos-slave1:/srv/shop"]
     secrets:
-      redis_host: "{{ groups['cluster_balancer'] | first }}"
+      redis_host: 127.0.0.100 # the balancer on the task's own agent
       redis_password: "{{ lookup('aurora.cluster.password', 'shop-redis') }}"
 
 cluster_balancer_routes:

@@ -30,7 +30,9 @@ aurora_cluster:
       hosts: {devtools1: }
     cluster_balancer:
       hosts: {devtools1: }
+      children: {mesos_slave: }
       vars:
+        cluster_balancer_local: "{{ 'mesos_slave' in group_names }}"
         cluster_balancer_routes: {"*": www-data/prod/hello_web}
     mesos_slave:
       hosts:

@@ -52,6 +52,8 @@ SELECTIONS: dict[str, Callable[..., list[Any]]] = {
     "lacking_programs": planned_hosts.list_lacking_programs,
     "exporters": planned_hosts.list_exporter_hosts,
     "unchanged_acls": planned_hosts.list_unchanged_acl_hosts,
+    "early_balancers": planned_hosts.list_early_balancers,
+    "late_balancers": planned_hosts.list_late_balancers,
     "unchanged_balancers": planned_hosts.list_unchanged_balancers,
     "acls": hosts_of_plays.list_acl_hosts,
     "chosen_machines": hosts_of_plays.list_chosen_machines,

@@ -14,6 +14,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
+from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.routes import LOOPBACK
 from balancer import HAPROXY, free_port, request, until
 from balancer_traffic import Instance, announced, ask, configured, serving
 
@@ -208,6 +209,27 @@ def test_tcp_follows_its_job_and_admits_only_machines_and_named_networks(balance
             assert ask_name(guest) == "new"
             with pytest.raises(ConnectionError):
                 ask_name(stranger)
+
+
+@pytest.mark.parametrize("networks", [[], ["10.1.0.0/16"]])
+def test_tcp_is_at_the_loopback_address_for_a_client_that_no_list_admits(balancer, networks):
+    port, instance = free_port(), Instance("store")
+    route = {"job": JOB, "protocol": "tcp", "listen": port, "networks": networks}
+    with configured(balancer, {"store": route}, tcp_clients=["10.0.0.1"]), announced(balancer, JOB, instance):
+        with contextlib.closing(http.client.HTTPConnection(LOOPBACK, port, 60)) as connection:
+            connection.request("GET", "/")
+            assert json.load(connection.getresponse())["name"] == "store"
+        with pytest.raises(ConnectionError):
+            request(port)
+
+
+def test_a_local_balancer_listens_only_at_the_loopback_address(balancer):
+    port = free_port()
+    with configured(balancer, {"store": {"job": JOB, "protocol": "tcp", "listen": port}}, local=True):
+        socket.create_connection((LOOPBACK, port), 60).close()
+        for closed in (port, balancer.port):
+            with pytest.raises(ConnectionRefusedError):
+                socket.create_connection(("127.0.0.1", closed), 60)
 
 
 def test_the_page_of_routes_shows_only_routes(balancer):

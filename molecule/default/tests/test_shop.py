@@ -113,9 +113,10 @@ def play(tmp_path_factory):
     for name in ("examples", "inventory"):
         shutil.copytree(ROOT / name, checkout / name)
     (checkout / ".cache").symlink_to(ROOT / ".cache")
-    copy, *others = "".join(read_blocks("Prepare the cluster")).splitlines()
+    copy, edit, *others = "".join(read_blocks("Prepare the cluster")).splitlines()
     assert others == ["make up", "make ssh HOST=devtools1"]  # site.yml and run() stand for them
-    subprocess.run(shlex.split(copy), check=True, cwd=checkout)
+    for command in (copy, edit):
+        subprocess.run(shlex.split(command), check=True, cwd=checkout)
     shop = Scenario(CLUSTER.state.name, checkout / "inventory/local.yml", unchanged=True)
 
     def play_shop(playbook: str, status: int = 0, **variables: str) -> str:
@@ -364,6 +365,13 @@ def test_status_names_the_route_of_redis(play):
 def test_the_shop_is_removed():
     run(*read_blocks("Remove the shop"))
     assert "/shop/" not in run("aurora job list example")
+
+
+def test_the_balancers_of_the_agents_are_removed():
+    """The inventory of the later tests has none."""
+    done = CLUSTER.play("playbooks/balancer_absent.yml", "--limit", "mesos_slave")
+    assert done.status == 0, done.said
+    assert not CLUSTER.machine("mesos-slave1").run("bash -c ': </dev/tcp/127.0.0.100/6379'").succeeded
 
 
 @pytest.mark.operation

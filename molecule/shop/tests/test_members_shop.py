@@ -3,9 +3,13 @@
 
 from __future__ import annotations
 
+import contextlib
+import http.client
 import json
 import re
 import shlex
+import threading
+from collections import Counter
 
 import pytest
 import test_shop as shop
@@ -46,6 +50,61 @@ test_a_good_release = shop.test_a_good_release
 test_a_failed_migration_leaves_the_old_version_serving = shop.test_a_failed_migration_leaves_the_old_version_serving
 test_each_instance_logs_ten_times_its_disk = shop.test_each_instance_logs_ten_times_its_disk
 test_orders_outlast_a_restart_of_redis = shop.test_orders_outlast_a_restart_of_redis
+
+
+@contextlib.contextmanager
+def order_from(host: str, port: int):
+    """Send orders until the block ends, and count the answers by their status. 0 stands for no answer."""
+    statuses, over = Counter(), threading.Event()
+
+    def send() -> None:
+        while not over.wait(0.1):
+            with contextlib.closing(http.client.HTTPConnection(CLUSTER.addresses[host], port, 30)) as connection:
+                statuses[shop.ask(connection, "POST", "/orders")[0]] += 1
+
+    client = threading.Thread(target=send)
+    client.start()
+    try:
+        yield statuses
+    finally:
+        over.set()
+        client.join()
+        print(f"{host}: {dict(statuses)}")
+
+
+def test_the_balancer_of_an_agent_has_only_the_route_and_its_status_page():
+    agent = CLUSTER.machine("mesos-slave2")
+    sockets = agent.check_output("ss --no-header --listening --tcp --numeric --processes | grep haproxy")
+    status = f"{CLUSTER.addresses['mesos-slave2']}:8190"
+    assert {line.split()[3] for line in sockets.splitlines()} == {"127.0.0.100:6379", status}
+    for unit in ("mesos-agent.service", "mesos.slice"):
+        assert "cluster-balancer.service" in agent.check_output(f"systemctl show --property=After {unit}")
+
+
+def test_no_request_to_redis_is_lost_while_the_other_machines_reboot(play):
+    def read_boots() -> set[str]:
+        return {CLUSTER.machine(host).check_output("cat /proc/sys/kernel/random/boot_id") for host in rebooted}
+
+    rebooted = ["mesos-slave2", "devtools1"]
+    boots, before = read_boots(), shop.count_orders()
+    [job] = json.loads(CLUSTER.machine("devtools1").check_output(f"aurora job status --write-json {shop.WEB}"))
+    ports = {task["assignedTask"]["slaveHost"]: task["assignedTask"]["assignedPorts"]["http"] for task in job["active"]}
+    # A client of the route's address on devtools1, which the plan must name.
+    CLUSTER.machine("mesos-slave1").check_output("systemd-run bash -c 'exec 3<>/dev/tcp/devtools1/6379; read <&3'")
+    with order_from("mesos-slave1", ports["mesos-slave1"]) as direct, order_from("devtools1", 80) as routed:
+        said = play(
+            "update_machines",
+            update_machines_only=",".join(rebooted),
+            update_machines_reboot="always",
+            update_machines_outage="true",
+            mesos_slave_drain_overload="true",
+        )
+        assert len(shop.read_pages("/")) == 2  # so count_orders also asks the instance on the rebooted agent
+    assert not boots & read_boots()
+    assert f"lose these TCP routes: redis (from {CLUSTER.addresses['mesos-slave1']})" in said
+    assert direct.keys() == {200}
+    assert routed.keys() == {200, 0}  # the only public balancer was away
+    assert 0 <= shop.count_orders() - before - direct[200] - routed[200] <= routed[0]
 
 
 def test_rows_outlast_a_restart_of_postgresql():

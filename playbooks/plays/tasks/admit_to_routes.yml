@@ -7,7 +7,9 @@
     regexp: '^(  timeout client \S+\n)(?=  acl admitted )(?!(?:  acl admitted .*\n)*  acl admitted src {{ item.1 | regex_escape }}$)'
     replace: '\1  acl admitted src {{ item.1 }}\n'
   delegate_to: "{{ item.0 }}"
-  loop: "{{ _run_balancers | product(_run_addresses) }}"
+  loop: "{{ _run_balancers | difference(__local) | product(_run_addresses) }}"
+  vars:
+    __local: "{{ _run_balancers | aurora.cluster._select_hosts(hostvars, 'cluster_balancer_local') }}"
   diff: false # the user's lines may contain passwords
   register: __admitted
   failed_when: __admitted is failed and __admitted.rc | default(0) != 257 # 257: the machine has no balancer yet

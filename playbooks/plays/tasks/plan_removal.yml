@@ -33,3 +33,7 @@
     lines: "{{ hostvars | aurora.cluster._removal_plan(ansible_play_hosts, _run_removed_components, _common_with_data | default(false),
       _run_removed_packages | default(none)) }}"
   run_once: true
+
+- name: Name the TCP routes that lose connections
+  ansible.builtin.include_tasks: name_connections.yml
+  when: "'cluster_balancer' in _run_removed_components and ansible_facts['aurora_cluster_cluster_balancer'].ownership.deployed | default(false)"

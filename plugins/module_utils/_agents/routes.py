@@ -7,6 +7,7 @@ from __future__ import annotations
 import csv
 import http.client
 from collections.abc import Collection, Iterable, Mapping
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any, NamedTuple
 
 from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import fetch
@@ -56,9 +57,11 @@ def ask_balancers(members: Iterable[Mapping[str, Any]]) -> tuple[dict[str, set[s
     """Return backend -> the servers that are healthy on every balancer that answers, and the errors of the other balancers."""
     found: dict[str, set[str]] = {}
     errors = []
-    for member in members:
+    with ThreadPoolExecutor(32) as pool:  # every agent may have a balancer
+        tables = [(member, pool.submit(fetch_page, member, TABLE)) for member in members]
+    for member, table in tables:
         try:
-            for backend, healthy in read_servers(fetch_page(member, TABLE)).items():
+            for backend, healthy in read_servers(table.result()).items():
                 found[backend] = found.get(backend, healthy) & healthy
         except OSError as error:
             errors.append(str(error))

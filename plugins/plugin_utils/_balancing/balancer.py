@@ -18,11 +18,14 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.routes i
     announcing,
     cluster_routes,
     describe_backends,
+    is_local,
+    list_public,
     normalize_host,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import setting
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.offered import bare, task_ports
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import InvalidValueError, read
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.shared import compute_once
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import get_loader
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security import certificates as security_certificates
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security import vault
@@ -119,7 +122,8 @@ def balancer_certificates(hostvars: Any, groups: Groups, own_names: list[str], d
     own_names: the names and addresses of the machine, its inventory name first. directory: the cluster's secrets.
     """
     machine = own_names[0]
-    given = read(hostvars[machine], CERTIFICATES) if machine in groups.get(GROUP, []) else {}
+    has_https = machine in groups.get(GROUP, []) and not is_local(hostvars[machine])
+    given = read(hostvars[machine], CERTIFICATES) if has_https else {}
     try:
         sources = dict(sorted((normalize_name(name), source) for name, source in given.items()))
         issued = [name for name, source in sources.items() if source == AUTHORITY]
@@ -185,10 +189,7 @@ def match_encoded(word: str) -> str:
     return pattern
 
 
-def watcher_settings(hostvars: Any, groups: Groups) -> dict[str, Any]:
-    """The filter _watcher_settings: return what the watcher reads in ZooKeeper, and which announced ports it accepts."""
-    if not groups.get(GROUP):
-        return {}
+def _describe_ports(hostvars: Any, groups: Groups) -> dict[str, Any]:
     agents = [hostvars[host] for host in groups.get("mesos_slave") or []] or [{}]
     ranges = sorted({part for agent in agents for part in _offered_ports(agent)})
     # One agent may offer a port on which a daemon of another machine listens.
@@ -199,8 +200,23 @@ def watcher_settings(hostvars: Any, groups: Groups) -> dict[str, Any]:
         for variable in (*card.ports, *card.on_all_machines)
     }
     return {
-        **announcing(hostvars, groups),
         "ports": [list(part) for part in ranges],
         "reserved_ports": sorted(port for port in daemons if any(low <= port <= high for low, high in ranges)),
-        **describe_backends(cluster_routes(hostvars, groups)),
+    }
+
+
+def watcher_settings(hostvars: Any, groups: Groups, local: bool = False, stop_wait: int = 0) -> dict[str, Any]:
+    """The filter _watcher_settings: return what the watcher reads in ZooKeeper, which announced ports it accepts, and how long a stop waits."""
+    if not groups.get(GROUP):
+        return {}
+
+    def describe_ports(_balancers: list[str], variables: Any) -> dict[str, Any]:
+        return _describe_ports(variables, groups)
+
+    return {
+        **announcing(hostvars, groups),
+        **compute_once(describe_ports, groups[GROUP], hostvars),
+        **describe_backends([route for route in cluster_routes(hostvars, groups) if route["listen"] or not local]),
+        # The wait lets a proxy in front move to another balancer.
+        "stop_wait": stop_wait if not local and len(list_public(hostvars, groups)) > 1 else 0,
     }

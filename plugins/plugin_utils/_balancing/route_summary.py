@@ -11,9 +11,11 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.balancer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.routes import (
     ANY_HOST,
     GROUP,
+    LOOPBACK,
     Groups,
     Route,
     cluster_routes,
+    list_public,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 
@@ -44,21 +46,23 @@ def _find_machine_address(variables: Mapping[str, Any], machine: str) -> str:
 
 def describe_routes(hostvars: Any, groups: Groups, healthy: Mapping[str, list[str]]) -> dict[str, dict[str, Any]]:
     """Return each route's address, job and healthy instances. A route that no balancer reported has None as its instances."""
-    found = {}
+    found, public = {}, list_public(hostvars, groups)
     for route in cluster_routes(hostvars, groups):
-        variables = hostvars[balancer := groups[GROUP][0]]
+        variables = hostvars[balancer := (public or groups[GROUP])[0]]
         host = route["host"]
         if host == ANY_HOST:
             host = _find_address(variables, _find_machine_address(variables, balancer))
-        address = f"tcp://{balancer}:{route['listen']}" if route["listen"] else _compose_url(route, variables, host)
+        listener = balancer if len(public) == len(groups[GROUP]) else LOOPBACK
+        address = f"tcp://{listener}:{route['listen']}" if route["listen"] else _compose_url(route, variables, host)
         found[route["name"]] = {"address": address, "job": route["job"], "instances": healthy.get(route["name"])}
     return found
 
 
 def describe_tcp_access(hostvars: Any, groups: Groups) -> list[str]:
     """The filter _describe_tcp_access: return the audit's remark on each TCP route."""
+    balancers = list_public(hostvars, groups) or [LOOPBACK]
     return [
-        f"{', '.join(groups[GROUP])}: {' and '.join(['every task and user on the machines of the cluster', *route['networks']])} "
+        f"{', '.join(balancers)}: {' and '.join(['every task and user on the machines of the cluster', *route['networks']])} "
         f"can reach {route['job']} on port {route['listen']}, without encryption (the route {route['name']})"
         for route in cluster_routes(hostvars, groups)
         if route["listen"]
@@ -80,5 +84,5 @@ def list_targets(hostvars: Any, groups: Groups, healthy: Mapping[str, list[str]]
         f"{_compose_url(route, hostvars[host], _find_address(hostvars[host], host))} {route['host'].replace(ANY_HOST, host)}"
         for route in cluster_routes(hostvars, groups)
         if healthy.get(route["name"]) and route["protocol"] == "http"
-        for host in groups[GROUP]
+        for host in list_public(hostvars, groups)
     ]

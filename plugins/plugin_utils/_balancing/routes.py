@@ -23,6 +23,9 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader i
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.shared import compute_once
 
 GROUP, ROUTES = "cluster_balancer", "cluster_balancer_routes"
+LOCAL = "cluster_balancer_local"
+# Users write this address into their secrets, so it must never change. haproxy.cfg.j2 has it too.
+LOOPBACK = "127.0.0.100"
 ANY_HOST = "*"
 HOST = re.compile(r"(?=.{1,253}$)(?!-)[a-z0-9_-]{1,63}(\.(?!-)[a-z0-9_-]{1,63})*")
 PATH = re.compile(r"(/(?!\.+(/|$))[A-Za-z0-9._-]+)*")
@@ -163,6 +166,23 @@ def cluster_routes(hostvars: Any, groups: Groups) -> list[Route]:
     return routes
 
 
+def is_local(variables: Mapping[str, Any]) -> bool:
+    """Return whether a balancer serves only the TCP routes, and only at LOOPBACK."""
+    try:
+        return bool(read(variables, LOCAL))
+    except InvalidValueError:  # the check of values reports it
+        return False
+
+
+def list_public(hostvars: Any, groups: Groups) -> list[str]:
+    """Return the balancers that serve other machines."""
+    return compute_once(_reject_local, groups.get(GROUP) or [], hostvars)
+
+
+def _reject_local(balancers: list[str], hostvars: Any) -> list[str]:
+    return [host for host in balancers if not is_local(hostvars[host])]
+
+
 def describe_backends(routes: list[Route]) -> dict[str, dict[str, Any]]:
     """Return what the watcher knows of the routes: each backend's job and port, the host name and path of its check, and its servers' options."""
     return {
@@ -186,6 +206,17 @@ def list_tcp_routes(variables: Mapping[str, Any]) -> list[Route]:
         return [route for route in parse_routes(read(variables, ROUTES))[0] if route["listen"]]
     except InvalidValueError:
         return []
+
+
+def can_share_port(variables: Mapping[str, Any], port: int, address: str) -> bool:
+    """Return whether a balancer's TCP route can listen although another program has its port at this address."""
+    if address in ("0.0.0.0", "::", LOOPBACK):  # noqa: S104 compared, not bound
+        return False
+    return any(
+        is_local(variables) or (ipaddress.ip_address(address).is_loopback and not route["networks"])
+        for route in list_tcp_routes(variables)
+        if route["listen"] == port
+    )
 
 
 def list_addresses(host: str, variables: Mapping[str, Any]) -> list[str]:

@@ -4,10 +4,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
+from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.routes import is_local
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import Groups, setting
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import has_observer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
@@ -38,7 +39,9 @@ def targets(groups: Groups, hostvars: Any, machine: str, tls: bool) -> list[dict
     pages += [
         ("certificates", host, port, f"http://{host}:{port}/certificate")
         for component, host, port, _url in pages
-        if component == BALANCER and read(hostvars[host], "cluster_balancer_certificates")
+        if component == BALANCER
+        and read(hostvars[host], "cluster_balancer_certificates")
+        and not is_local(hostvars[host])
     ]
     daemons: list[dict[str, object]] = [
         {
@@ -70,10 +73,16 @@ def targets(groups: Groups, hostvars: Any, machine: str, tls: bool) -> list[dict
     return daemons + machines
 
 
-def without_agents(watched: list[dict[str, Any]], removed: list[str], groups: Groups) -> list[dict[str, Any]]:
-    """Return the targets without the removed agents. A machine that has another component keeps its node exporter's target."""
-    staying = {host for name in COMPONENTS if name != "mesos_slave" for host in groups.get(name, [])}
-    gone = {("mesos_slave", host) for host in removed} | {("machine", host) for host in removed if host not in staying}
+def without_agents(
+    watched: list[dict[str, Any]], removed: list[str], groups: Groups, local: Iterable[str] = ()
+) -> list[dict[str, Any]]:
+    """Return the targets without the removed agents. A machine that has another component keeps its node exporter's target.
+
+    local: those of them that have a local balancer, which is removed too.
+    """
+    gone = {("mesos_slave", host) for host in removed} | {(BALANCER, host) for host in local}
+    staying = {host for name in COMPONENTS for host in groups.get(name, []) if (name, host) not in gone}
+    gone |= {("machine", host) for host in removed if host not in staying}
     return [group for group in watched if (group["labels"]["component"], group["labels"]["machine"]) not in gone]
 
 

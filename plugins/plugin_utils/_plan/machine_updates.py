@@ -13,6 +13,7 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.module_utils._computer import computer
+from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.routes import is_local
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import agent_names, setting
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import select_looks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
@@ -71,7 +72,8 @@ def machine_plan(
     # dataclasses cannot copy Ansible's own dictionaries.
     options = {host: machines.Wish(**{**wish, "versions": {**wish["versions"]}}) for host, wish in wishes.items()}
     looks = {host: hostvars[host][SEEN] for host in hosts}
-    plan = machines.plan(looks, groups, leaders, drained, options, computer())
+    local = [host for host in groups.get("cluster_balancer") or [] if is_local(hostvars[host])]
+    plan = machines.plan(looks, groups, leaders, drained, options, computer(), local)
     batches = list_drain_batches(plan, setting(hostvars, groups, "mesos_slave_serial"))
     plan["batches"] = [agent_names(batch, hostvars) for batch in batches]
     with_tasks = {task["agent"] for task in state["tasks"]}

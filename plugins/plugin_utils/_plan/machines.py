@@ -286,14 +286,16 @@ def plan(
     drained: Iterable[str],
     wishes: Mapping[str, Wish],
     controller: str,
+    local: Iterable[str] = (),
 ) -> dict[str, Any]:
     """Return the rows in update order, the table, and the reasons to refuse the run.
 
     looks: host -> observed state. leaders: host -> how many ensembles it leads. drained: hosts whose agents an operator has drained; they stay drained.
-    controller: the computer that runs the playbook.
+    controller: the computer that runs the playbook. local: the balancers that serve only their own machine.
     """
     # Load balancers go one at a time too, so that the others serve meanwhile.
-    members = {host for component in (*ENSEMBLES, *SERVICES) for host in groups.get(component) or []}
+    public = {host for component in SERVICES for host in groups.get(component) or []} - {*local}
+    members = public | {host for component in ENSEMBLES for host in groups.get(component) or []}
     agents = groups.get("mesos_slave") or []
     rows = [row(host, seen, wishes[host], controller) for host, seen in looks.items()]
     in_group = {name: {*(groups.get(name) or [])} for name in DAEMONS}
@@ -329,5 +331,6 @@ def plan(
         "table": [*table(rows), *notes(looks, rows, controller)],
         "refusals": refusals(looks, busy, groups),
         "drains": [each.host for each in busy if each.drain_first or (each.drain and may_reboot(each))],
+        "balancers": [each.host for each in busy if each.host in public and (each.reboot or may_reboot(each))],
         "to_do": bool(busy),
     }

@@ -15,10 +15,11 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_of_play
     list_acl_hosts,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import PLAN
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rollout import ROLL, find_phase
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rollout import ROLL, START, find_phase
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import (
     TURN_LEAVE,
     TURN_RENEW,
+    TURN_START,
     TURN_STILL,
     TURN_WRITE,
     Row,
@@ -88,6 +89,19 @@ def list_exporter_hosts(hostvars: Any, groups: Groups) -> list[str]:
 def list_unchanged_acl_hosts(hostvars: Any, groups: Groups) -> list[str]:
     """Return a ZooKeeper server that sets the ACLs, unless the rollout has set them."""
     return [] if list_members(hostvars, groups, "zookeeper") else list_acl_hosts(hostvars, groups)
+
+
+def list_early_balancers(hostvars: Any, _groups: Groups) -> list[str]:
+    """Return the balancers that start before the agent of their machine, because its first task may need a TCP route."""
+    agents = {row.host for row in find_rows(hostvars, "mesos_slave") if find_phase(row) == START}
+    return [
+        row.host for row in find_rows(hostvars, "cluster_balancer") if row.turn == TURN_START and row.host in agents
+    ]
+
+
+def list_late_balancers(hostvars: Any, groups: Groups) -> list[str]:
+    early = {*list_early_balancers(hostvars, groups)}
+    return [host for host in list_members(hostvars, groups, "cluster_balancer") if host not in early]
 
 
 def list_unchanged_balancers(hostvars: Any, _groups: Groups) -> list[str]:

@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES, SERVICES
 from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import LEADING
+from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.routes import is_local
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.batches import split_batches
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import (
     NEW,
@@ -72,7 +73,12 @@ def list_batches(rows: list[Row], hostvars: Mapping[str, Any], serial: Any = 1) 
         return math.inf if resizes or row.turn == TURN_HALT else 0.5
 
     waiting = [row for row in rows if find_phase(row) in (JOIN, ROLL)]
-    return split_batches([row.host for row in sorted(waiting, key=rank_row)], serial)
+    # Every agent may have a local balancer. Its reload interrupts nothing, so all follow the first together.
+    local = dict.fromkeys(
+        row.host for row in waiting if row.component == "cluster_balancer" and is_local(hostvars[row.host])
+    )
+    others = [row.host for row in sorted(waiting, key=rank_row) if row.host not in local]
+    return split_batches(list(local), [1, "100%"]) + split_batches(others, serial)
 
 
 def rank_member(host: Mapping[str, Any], component: str) -> int:

@@ -73,6 +73,8 @@ def _check_backend_lines(variables: Mapping[str, Any]) -> Iterator[str]:
 
 def check_own_addresses(variables: Mapping[str, Any], own: list[str] | None, host: str, warnings: Problems) -> None:
     """Only warn of an address that the machine lacks, because it may be a floating address."""
+    if balancing_routes.is_local(variables):
+        return
     with contextlib.suppress(InvalidValueError, ValueError):  # the checks of the inventory report it
         for address in map(ipaddress.ip_address, read(variables, "cluster_balancer_addresses")):
             if own and not address.is_unspecified and not any(address in ipaddress.ip_network(entry) for entry in own):
@@ -92,6 +94,17 @@ def _check_announcing(variables: Mapping[str, Any]) -> Iterator[str]:
         return
     if flags is not None and (not flags or flags.get("announcer-ensemble") == ""):
         yield f"{where} turns announcing off, so the load balancer would find no instance: add --announcer-ensemble=HOST:PORT"
+
+
+def _check_public_routes(variables: Mapping[str, Any]) -> Iterator[str]:
+    """Only for a cluster whose balancers are all local."""
+    with contextlib.suppress(InvalidValueError):
+        routes, _problems = balancing_routes.parse_routes(read(variables, balancing_routes.ROUTES))
+        if names := [route["name"] for route in routes if route["networks"] or not route["listen"]]:
+            yield (
+                f"{balancing_routes.LOCAL} is true on every balancer, so no client can reach these routes: {', '.join(names)}. "
+                "Set it to false on the machines that get requests"
+            )
 
 
 def check_balancers(
@@ -116,7 +129,10 @@ def check_balancers(
         problems.add(
             f"group {balancing_routes.GROUP}: members disagree on {balancing_routes.ROUTES}: set one value for the whole group"
         )
-    if balancers and balancing_routes.list_tcp_routes(hosts[balancers[0]]):
+    has_public = not all(balancing_routes.is_local(hosts[host]) for host in balancers)
+    for text in _check_public_routes(hosts[balancers[0]]) if balancers and not has_public else ():
+        problems.add(text)
+    if has_public and balancing_routes.list_tcp_routes(hosts[balancers[0]]):
         for host in groups.get("aurora_cluster", []):
             if host in hosts and not balancing_routes.list_addresses(host, hosts[host]):
                 problems.add(

@@ -17,7 +17,8 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_pr
 
 # With another value than the inventory's, these have no effect, or a daemon moves while its clients stay.
 INVENTORY_ONLY = {
-    *("firewall_enabled", "cluster_address", "cluster_balancer_routes", "cluster_balancer_certificates"),
+    *("firewall_enabled", "cluster_address"),
+    *("cluster_balancer_routes", "cluster_balancer_certificates", "cluster_balancer_local"),
     *("zookeeper_id", *COMPONENTS["zookeeper"].ports, "mesos_master_zk", "aurora_scheduler_serverset_path"),
 }
 REMEDY = "set it in the inventory, or with -e"

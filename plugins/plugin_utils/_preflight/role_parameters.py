@@ -19,7 +19,8 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.agreemen
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.security import check_security
 
-FROM_INVENTORY = {*READ_BY_OTHERS, "cluster_balancer_routes", "cluster_balancer_certificates"} - {"mesos_slave_serial"}
+BALANCING = ("cluster_balancer_routes", "cluster_balancer_certificates", "cluster_balancer_local")
+FROM_INVENTORY = {*READ_BY_OTHERS, *BALANCING} - {"mesos_slave_serial"}
 SECURITY = [f"aurora_cluster_{name}" for name in ("security", "secrets", "secrets_encrypted")]
 PLACES = ["aurora_cluster_secrets_directory", "inventory_dir", "cluster_address", "ansible_host"]
 REMOVED = ("common_download_directory", "common_package_directory")  # preflight refuses them as misspelt

@@ -10,6 +10,7 @@ cluster_balancer_routes: {}
 cluster_balancer_certificates: {}
 cluster_balancer_redirect: false
 
+cluster_balancer_local: false
 cluster_balancer_addresses: [0.0.0.0]
 cluster_balancer_port: 80
 cluster_balancer_https_port: 443

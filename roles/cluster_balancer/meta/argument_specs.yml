@@ -73,6 +73,11 @@ argument_specs:
         description: Whether HTTP redirects to HTTPS if the name has a certificate.
         type: bool
         default: false
+      cluster_balancer_local:
+        description: Whether the balancer serves only the TCP routes, and only at C(127.0.0.100), for the tasks of its own machine.
+        type: bool
+        default: false
+        version_added: 2.0.0
       cluster_balancer_addresses:
         description: The IP addresses for HTTP and HTTPS. Add V(::) for IPv6.
         type: list

@@ -11,7 +11,8 @@ __cluster_balancer_about:
       exec_start: "{{ cluster_balancer_program }} -Ws -f {{ __cluster_balancer_state }}/haproxy.cfg"
       # A reload takes new settings and a new program, and closes no connection. So it replaces every restart.
       exec_reload: ["{{ __cluster_balancer_copy_login }}", "{{ __cluster_balancer_watcher }} reload $MAINPID"]
-      unit_section: {}
+      # It starts before the agent, and stops after the tasks, whose scopes are in that slice.
+      unit_section: {Before: mesos-agent.service mesos.slice}
       service_section: "{{ __cluster_balancer_service_section | combine(__cluster_balancer_haproxy_section) }}"
       environment_file: /etc/default/cluster-balancer
       environment: {status_port: "{{ 'cluster_balancer_status_port' | aurora.cluster._read }}"}
@@ -80,14 +81,18 @@ __cluster_balancer_copy_login: >-
   /bin/rm -f {{ __cluster_balancer_state }}/login.json
   {%- endif %}
 
+__cluster_balancer_local: "{{ 'cluster_balancer_local' | aurora.cluster._read }}"
+__cluster_balancer_stop_wait: "{{ 'cluster_balancer_stop_wait' | aurora.cluster._read }}"
+__cluster_balancer_routes: "{{ hostvars | aurora.cluster._routes(groups) }}"
 # What the templates get as `balancer`.
 __cluster_balancer_values:
   settings: /etc/cluster-balancer
   state: "{{ __cluster_balancer_state }}"
   log: /dev/log
-  routes: "{{ hostvars | aurora.cluster._routes(groups) }}"
+  local: "{{ __cluster_balancer_local }}"
+  routes: "{{ __cluster_balancer_routes | selectattr('listen') | list if __cluster_balancer_local else __cluster_balancer_routes }}"
   certificates: "{{ __cluster_balancer_certificates }}"
-  tcp_clients: "{{ hostvars | aurora.cluster._tcp_clients(groups) }}"
+  tcp_clients: "{{ [] if __cluster_balancer_local else hostvars | aurora.cluster._tcp_clients(groups) }}"
   status_address: "{{ _common_address }}"
   addresses: "{{ 'cluster_balancer_addresses' | aurora.cluster._read }}"
   port: "{{ 'cluster_balancer_port' | aurora.cluster._read }}"
@@ -103,10 +108,11 @@ __cluster_balancer_values:
   global_lines: "{{ 'cluster_balancer_global_lines' | aurora.cluster._read }}"
   frontend_lines: "{{ 'cluster_balancer_frontend_lines' | aurora.cluster._read }}"
   backend_lines: "{{ 'cluster_balancer_backend_lines' | aurora.cluster._read }}"
+# A removal runs on every machine.
 __cluster_balancer_watched:
-  - "{{ {} if _common_removing is defined else hostvars | aurora.cluster._watcher_settings(groups) }}" # a removal runs on every machine
+  - "{{ {} if _common_removing is defined else hostvars
+    | aurora.cluster._watcher_settings(groups, __cluster_balancer_local, __cluster_balancer_stop_wait) }}"
   - program: "{{ cluster_balancer_program }}"
-    stop_wait: "{{ 'cluster_balancer_stop_wait' | aurora.cluster._read if groups['cluster_balancer'] | default([]) | length > 1 else 0 }}"
 
 __cluster_balancer_files:
   - path: /etc/cluster-balancer/watcher.json

@@ -22,12 +22,13 @@ __firewall_members: "{{ groups['aurora_cluster'] | aurora.cluster._machine_addre
 __firewall_allowed: "{{ __firewall_members + __firewall_admins }}"
 __firewall_admins: "{{ 'firewall_admin_cidrs' | aurora.cluster._read }}"
 __firewall_public: "{{ 'firewall_public_ports' | aurora.cluster._read + __firewall_balancer_ports | aurora.cluster._wanted | map(attribute='port') }}"
+__firewall_has_balancer: "{{ 'cluster_balancer' in group_names and not 'cluster_balancer_local' | aurora.cluster._read }}"
 __firewall_balancer_ports:
   - port: "{{ 'cluster_balancer_port' | aurora.cluster._read }}"
-    when: "{{ 'cluster_balancer' in group_names }}"
+    when: "{{ __firewall_has_balancer }}"
   - port: "{{ 'cluster_balancer_https_port' | aurora.cluster._read }}"
-    when: "{{ 'cluster_balancer' in group_names and 'cluster_balancer_certificates' | aurora.cluster._read | length > 0 }}"
-__firewall_tcp_routes: "{{ hostvars | aurora.cluster._routes(groups) | selectattr('networks') if 'cluster_balancer' in group_names else [] }}"
+    when: "{{ __firewall_has_balancer and 'cluster_balancer_certificates' | aurora.cluster._read | length > 0 }}"
+__firewall_tcp_routes: "{{ hostvars | aurora.cluster._routes(groups) | selectattr('networks') if __firewall_has_balancer else [] }}"
 __firewall_teams: "{{ 'firewall_team_cidrs' | aurora.cluster._read }}"
 # What the clients need. Without TLS, these ports would show passwords or the output of all tasks.
 __firewall_team_ports: "{{ __firewall_client_ports | aurora.cluster._wanted | map(attribute='port') | map('int') | select

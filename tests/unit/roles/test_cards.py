@@ -58,5 +58,9 @@ def test_all_playbooks_apply_a_role_with_the_same_play(component):
     [shared] = list_plays(component, "playbooks/plays/*.yml")
     assert shared["roles"] == [f"aurora.cluster.{component}"]
     assert not {"pre_tasks", "tasks", "post_tasks"} & shared.keys()
-    copies = {"cluster_balancer": 1, "cluster_monitoring": 0}.get(component, 2)
+    if component == "cluster_balancer":  # site.yml starts some before the agents
+        for selection in ("early_balancers", "late_balancers"):
+            [play] = list_plays(selection, "playbooks/site.yml")
+            assert {**play, "name": shared["name"], "hosts": shared["hosts"]} == shared
+    copies = {"cluster_balancer": 0, "cluster_monitoring": 0}.get(component, 2)
     assert list_plays(component, "playbooks/*.yml") == [shared] * copies

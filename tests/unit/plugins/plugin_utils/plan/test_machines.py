@@ -28,10 +28,10 @@ def seen(**more):
     }  # fmt: skip
 
 
-def plan(looks=None, leaders=None, drained=(), groups=None, controller="here", **wish):
+def plan(looks=None, leaders=None, drained=(), groups=None, controller="here", local=(), **wish):
     looks = looks or {host: seen(updates=[UPDATE]) for host in [*CORE, "tools", *AGENTS]}
     return machines.plan(
-        looks, groups or GROUPS, leaders or {}, drained, dict.fromkeys(looks, Wish(**wish)), controller
+        looks, groups or GROUPS, leaders or {}, drained, dict.fromkeys(looks, Wish(**wish)), controller, local
     )
 
 
@@ -47,6 +47,14 @@ def test_agents_come_first_and_leaders_last():
 def test_load_balancers_go_one_at_a_time():
     rows = plan(groups={**GROUPS, "cluster_balancer": ["tools", "agent2"]})["rows"]
     assert [host for host, row in rows.items() if row["turn"] == "agents"] == ["agent1"]
+
+
+def test_an_agent_with_a_local_balancer_stays_in_the_batches_and_loses_no_connection():
+    groups = {**GROUPS, "cluster_balancer": ["tools", *AGENTS]}
+    found = plan(groups=groups, local=AGENTS, reboot="always")
+    assert [host for host, row in found["rows"].items() if row["turn"] == "agents"] == AGENTS
+    assert found["balancers"] == ["tools"]
+    assert plan(groups=groups, local=AGENTS, reboot="never")["balancers"] == []
 
 
 def test_a_blocked_reboot_is_refused():

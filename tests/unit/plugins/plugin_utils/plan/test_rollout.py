@@ -37,7 +37,7 @@ def test_the_leader_comes_after_its_followers_and_newcomers_last_only_where_they
 @pytest.mark.parametrize(("state", "batches"), [("new", []), ("start", [["a"], ["b"]]), ("restart", [["a"], ["b"]])])
 def test_deployed_balancers_change_one_at_a_time_even_if_they_are_not_healthy(state, batches):
     planned = [Row("cluster_balancer", host, state, turn="start") for host in "ab"]
-    assert list_batches(planned, {}) == batches
+    assert list_batches(planned, {"a": {}, "b": {}}) == batches
 
 
 @pytest.mark.parametrize(("serial", "sizes"), [([1, "25%"], [1, 2, 2, 2, 1]), ("5", [5, 3]), ("1%", [1] * 8)])
