@@ -12,6 +12,8 @@ short_description: Make the jobs of a cluster match a directory of job files
 description:
   - Copies job files from the controller to a machine with this collection's clients, compares them with the cluster, and shows a plan on the
     terminal. Then it creates the missing jobs, updates the services that differ, and waits for each of them.
+  - The last run of each one-off job is recorded in ZooKeeper, so that the job does not run again when the scheduler has forgotten it.
+    In a secured cluster, this needs root on a machine of the group C(devtools).
   - Job files are programs. The clients run them as O(user).
   - Changes that have begun continue in the cluster without the module. If it is interrupted, the next run continues to follow the same updates.
   - The playbook C(jobs) uses it. M(aurora.cluster.aurora_job) does the same for one job.
@@ -68,6 +70,7 @@ options:
     description:
       - Kill jobs under these keys if no file defines them. By default, no jobs are killed.
       - Jobs are killed only when the selected jobs of the files run or have finished, and none has failed or is refused.
+      - The records of one-off jobs under these keys are deleted too, if no file defines the jobs.
     type: list
     elements: str
     default: []
@@ -201,6 +204,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 from ansible_collections.aurora.cluster.plugins.module_utils._jobs.stderr import read_stderr
 from ansible_collections.aurora.cluster.plugins.module_utils._jobs.users import find_missing_users
+from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import credentials
 
 PYTHON = "/usr/bin/python3"  # as the clients begin
 WANTED = "aurora/client/deploy/isolation.py"  # in the client's archive
@@ -254,6 +258,15 @@ def as_user(module: AnsibleModule) -> list[str]:
     ]
 
 
+def find_zookeeper_login() -> str:
+    """Return the login that may record one-off jobs, or "". Only root can read it, and job files never get it."""
+    try:
+        password = credentials().get("zookeeper", {}).get("aurora")
+    except PermissionError:
+        return ""
+    return f"aurora:{password}" if password else ""
+
+
 def read(module: AnsibleModule, client: Client, archive: str) -> dict:
     """Return what the job files of an archive say, which an ordinary user unpacks and reads."""
     before, directory = as_user(module), tempfile.mkdtemp(prefix="aurora-jobs-")
@@ -304,7 +317,7 @@ def main() -> None:
         module.exit_json(changed=False, missing=find_missing_users(**step["users"]))
     if "id" not in step:
         given = {name: wanted[name] for name in ("cluster", "only", "raise_quotas", "remove", "limits")}
-        given["keep"] = step["keep"]
+        given.update(keep=step["keep"], login=find_zookeeper_login(), check=module.check_mode)
         if "archive" not in step:
             module.exit_json(changed=False, **client.run("plan", given))
         found = read(module, client, step["archive"])
@@ -312,6 +325,7 @@ def main() -> None:
         planned = {} if about["errors"] else client.run("plan", {**given, "read": found})
         module.exit_json(changed=False, others=found["others"], **about, **planned)
     given = {name: wanted[name] for name in ("at_once", "keep_going", "timeout", "pending_timeout")}
+    given["login"] = find_zookeeper_login()
     progress = client.run("apply", {**given, "keep": step["keep"], "id": step["id"], "seconds": SECONDS})
     module.exit_json(changed=True, **progress)
 

@@ -4,6 +4,7 @@
 import io
 import json
 import time
+from types import SimpleNamespace
 
 import pytest
 from test_commands import run, world  # noqa: F401 - fixtures
@@ -32,6 +33,7 @@ def many(run, config, tmp_path, monkeypatch):  # noqa: F811
 
         def __init__(self):
             self.texts, self.bind, self.only, self.remove, self.kept = {}, {}, [], [], None
+            self.records, self.obstacle = {}, ""  # in place of ZooKeeper
 
         def read(self):
             found = files.Files(one_file.Request("example", [*self.bind.items()], self.only, {}))
@@ -47,6 +49,7 @@ def many(run, config, tmp_path, monkeypatch):  # noqa: F811
             assert read["errors"] == []
             cluster = plan.Cluster("example")
             rows, steps = cluster.plan(read, self.only, self.remove)
+            self.records.update(cluster.unwritten)
             self.kept, self.rows = {"cluster": "example", "steps": steps, "guard": cluster.guard}, rows
             return {row.key: (row.state, row.why) for row in rows}
 
@@ -69,7 +72,12 @@ def many(run, config, tmp_path, monkeypatch):  # noqa: F811
             self.plan()
             return self.carry(**given)
 
-    return Many()
+    made = Many()
+    store = SimpleNamespace(read=made.records.copy, write=made.records.update, delete=made.records.pop)
+    store.find_obstacle = lambda: made.obstacle
+    for program in (plan, apply):
+        monkeypatch.setattr(program, "RunStore", lambda *_given: store)
+    return made
 
 
 # --- what the files say ----------------------------------------------------------------------------------------------
@@ -284,18 +292,6 @@ def test_a_job_that_ends_runs_once_for_each_version(many, world, monkeypatch):  
     assert many.plan() == {"www-data/prod/load": ("same", "already finished")}
     many.texts = {"a.aurora": many.texts["a.aurora"].replace("sleep 60", "sleep 61")}
     assert many.plan() == {"www-data/prod/load": ("create", "previously ran with different settings")}
-
-
-def test_the_plan_says_why_a_forgotten_job_runs_again(many, world, run, aurora):  # noqa: F811
-    many.texts = {"a.aurora": service("load").replace("Service(", "Job(")}
-    world.fate = lambda _task: "TASK_FINISHED"
-    many.apply()
-    assert run("prune_tasks", "example", program=aurora.admin)[0] == 0
-    many.texts["b.aurora"] = service("web")
-    assert many.plan() == {
-        "www-data/prod/load": ("create", "will run, because the scheduler has no record that it has finished"),
-        "www-data/prod/web": ("create", ""),
-    }
 
 
 def test_a_role_without_a_limit_gets_its_first_quota(many, world):  # noqa: F811

@@ -14,4 +14,5 @@
     name: aurora.cluster._common
     tasks_from: security/znodes
   vars:
-    _common_znodes: {aurora: ["{{ aurora_scheduler_serverset_path }}", "{{ aurora_scheduler_log_zk_group_path }}"]}
+    _common_znodes:
+      aurora: ["{{ aurora_scheduler_serverset_path }}", "{{ aurora_scheduler_log_zk_group_path }}", "{{ aurora_scheduler_serverset_path }}@runs"]

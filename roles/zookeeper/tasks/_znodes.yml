@@ -10,3 +10,4 @@
       aurora:
         - "{{ hostvars | aurora.cluster.setting(groups, 'aurora_scheduler_serverset_path') }}"
         - "{{ hostvars | aurora.cluster.setting(groups, 'aurora_scheduler_log_zk_group_path') }}"
+        - "{{ hostvars | aurora.cluster.setting(groups, 'aurora_scheduler_serverset_path') }}@runs"

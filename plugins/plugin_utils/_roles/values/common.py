@@ -26,6 +26,8 @@ def choose_zookeeper_logins(secrets: Mapping[str, str], announcing: str, group_n
     logins = {}
     if "mesos_master" in group_names or "zookeeper" in group_names:
         logins["mesos"] = secrets["zookeeper_mesos"]
+    if "devtools" in group_names:  # the playbook jobs records one-off jobs
+        logins["aurora"] = secrets["zookeeper_aurora"]
     if "aurora_scheduler" in group_names or "zookeeper" in group_names:
         logins["aurora"] = secrets["zookeeper_aurora"]
         logins["executors"] = announcing

@@ -20,9 +20,10 @@ from ..commands.updates import CLIENT_ID, ENDS, PAUSED
 from ..commands.updates import GOING as UPDATING
 from ..exit_codes import NETWORK, TIMEOUT, Exit
 from ..job_files import same
-from . import health
+from . import health, runs
 from .order import AWAIT
 from .plan import by_job, finish, key_of, path_of, refusal, write
+from .run_store import RunStore
 
 WAITING, GOING, DONE, FAILED, LEFT_OUT = "waiting", "going", "done", "failed", "left out"
 ORDER = {AWAIT: 1, "create": 1, "update": 2, "remove": 4}
@@ -71,6 +72,7 @@ class Carrier:
     def __init__(self, plan: Plain, progress: dict[str, Plain], given: Plain) -> None:
         self.steps, self.given, self.api = plan["steps"], given, Api(plan["cluster"])
         self.guard, self.cluster = plan["guard"], plan["cluster"]
+        self.store = RunStore(self.cluster, given.get("login", ""))
         self.progress = {name: progress.get(name, {"status": WAITING, "said": ""}) for name in self.steps}
 
     def named(self, status: str) -> list[str]:
@@ -102,6 +104,8 @@ class Carrier:
             elif step["state"] == "create":
                 self.create(step)
                 self.mark(name, GOING, "created")
+                if step["digest"]:
+                    self.record(name, self.fetch_tasks([step["key"]])[step["key"]])
             else:
                 self.update(name, step)
         except Exit as error:
@@ -129,10 +133,25 @@ class Carrier:
             if not groups or not all(same.means(g["config"]["executorConfig"]["data"], new) for g in groups):
                 raise
 
+    def record(self, name: str, tasks: list[Plain]) -> None:
+        """Record what the tasks say of a one-off job that the scheduler has accepted."""
+        step, at = self.steps[name], self.progress[name]
+        if not (step.get("digest") and (tasks or "record" in at)):
+            return
+        record = runs.make_record(step["digest"], tasks, at.get("record", {})) if tasks else at["record"]
+        # A task that is killed while it waits leaves no trace.
+        if record["end"] == runs.UNKNOWN and all(task["status"] == "KILLED" for task in tasks):
+            record = {**record, "end": runs.KILLED}
+        if record != at.get("record"):
+            self.store.write({step["key"]: record})
+            at["record"] = record
+
     def end(self, name: str, step: Plain) -> None:
         if step["kind"] == "cron":
             self.api.call("descheduleCronJob", job=key_of(step["key"]))
         self.api.call("killTasks", job=key_of(step["key"]), message="not defined in any job file")
+        if step.get("recorded"):
+            self.store.delete(step["key"])
         self.mark(name, GOING, "killing tasks")
 
     def update(self, name: str, step: Plain) -> None:
@@ -177,10 +196,11 @@ class Carrier:
         for name in going:
             step = self.steps[name]
             tasks = found[step["key"]]
+            self.record(name, tasks)
             mine = by_job(tasks).get(step["key"], {})
             if step["state"] == "remove":
                 left = [i for i, task in mine.items() if task["status"] in ACTIVE]
-                done = "descheduled" if step["kind"] == "cron" else "killed"
+                done = "descheduled" if step["kind"] == "cron" else "removed" if step.get("recorded") else "killed"
                 self.mark(
                     name, GOING if left else DONE, f"{len(left)} tasks left" if left else done, 1 / (1 + len(left))
                 )
@@ -212,6 +232,7 @@ class Carrier:
         for name in names:
             at, key = self.progress[name], self.steps[name]["key"]
             tasks = found[key]
+            self.record(name, tasks)
             if self.steps[name]["kind"] == "job":  # it may use its max_task_failures
                 tasks = [*by_job(tasks).get(key, {}).values()]
             new = [t for t in tasks if t["status"] != "LOST" and t["assignedTask"]["taskId"] not in at["known"]]
@@ -393,7 +414,7 @@ class Carrier:
 
 
 def main() -> None:
-    """Read {"keep", "id", "seconds", "at_once", "keep_going", "timeout", "pending_timeout"} from standard input, and print the progress.
+    """Read {"keep", "id", "seconds", "at_once", "keep_going", "timeout", "pending_timeout", "login"} from standard input, and print the progress.
 
     `away` says why no scheduler could be asked, which passes when another one leads.
     """

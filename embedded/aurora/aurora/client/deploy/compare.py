@@ -9,12 +9,13 @@ from typing import Any, NamedTuple
 from ..commands.command import spans
 from ..commands.updates import lines
 from ..copies import is_copy
+from . import runs
 from .health import CRASHED
 from .scope import within
 
 SAME, CREATE, UPDATE, REMOVE, LEFT, REFUSED = "same", "create", "update", "remove", "left", "refused"
 OF_CRONS = ("cronSchedule", "instanceCount")
-NO_RECORD = "will run, because the scheduler has no record that it has finished"
+NO_RECORD = "will run, because there is no record that it has finished"
 Config = dict[str, Any]
 
 
@@ -24,6 +25,7 @@ class Wanted(NamedTuple):
     description: Config
     config: Config
     refusal: str = ""  # why this scheduler does not take it
+    digest: str = ""  # of the settings of a one-off job
 
 
 class Seen(NamedTuple):
@@ -37,6 +39,7 @@ class Seen(NamedTuple):
     ending: set[str]  # jobs of which all tasks are being killed
     troubles: dict[str, str]  # which active instances of a job are not healthy
     interrupted: dict[str, set[int]]  # of jobs that others wait for: the instances whose last task was killed or lost
+    records: dict[str, Config]  # of runs.py, without those of the files' one-off jobs that the scheduler still knows
 
 
 class Row(NamedTuple):
@@ -101,6 +104,16 @@ def policy(cron_job: Config) -> str:
     return cron_job.get("cronCollisionPolicy") or "KILL_EXISTING"
 
 
+def recall(key: str, wanted: Wanted, record: Config) -> Row:
+    """Return the row of a one-off job that the scheduler has forgotten."""
+    if not record:
+        return Row(key, "job", REFUSED, "the record of its last run is damaged. Run it with `aurora job create`")
+    if record["digest"] != wanted.digest:
+        return Row(key, "job", CREATE, f"previously ran with different settings: {runs.describe(record)}")
+    state = CREATE if record["end"] == runs.KILLED else SAME
+    return Row(key, "job", state, runs.describe(record), failed=record["end"] == runs.FAILED)
+
+
 def job(key: str, wanted: Wanted, seen: Seen) -> Row:
     """Return the row of a service, or of a job that ends."""
     kind, count = kind_of(wanted.description), wanted.description["instanceCount"]
@@ -116,6 +129,8 @@ def job(key: str, wanted: Wanted, seen: Seen) -> Row:
         return Row(key, kind, REFUSED, f"{other}: wait for it to finish, or run `aurora update abort`")
     if key in seen.ending:
         return Row(key, kind, REFUSED, "its tasks are being killed: run this again when they have ended")
+    if kind == "job" and not running and key in seen.records:
+        return recall(key, wanted, seen.records[key])
     if not running:
         ended = [config for i, config in seen.ended.get(key, {}).items() if i < count]
         if kind == "job" and ended and all(frozen(config) == new for config in ended):
@@ -171,12 +186,13 @@ def plan(
             rows.append(Row(key, kind, REFUSED, one.refusal))
         else:
             rows.append(cron(key, one, seen) if kind == "cron" else job(key, one, seen))
-    for key in sorted({*seen.active, *seen.crons} - {*wanted}):
+    recorded = [key for key in seen.records if within(key, remove)]
+    for key in sorted({*seen.active, *seen.crons, *recorded} - {*wanted}):
         if any(map(is_copy, seen.active.get(key, {}).values())):  # of `aurora job run`, whose client ends it
             continue
         if not only or within(key, only):
             kind = "cron" if key in seen.crons else "job"
-            if kind == "job" and any(config.get("isService") for config in seen.active[key].values()):
+            if kind == "job" and any(config.get("isService") for config in seen.active.get(key, {}).values()):
                 kind = "service"
             if within(key, unread):
                 rows.append(Row(key, kind, LEFT, "may be in a JSON file that was not read"))

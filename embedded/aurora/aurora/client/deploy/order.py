@@ -4,6 +4,7 @@
 import graphlib
 from typing import Any
 
+from . import runs
 from .compare import REFUSED, SAME, Row, Seen, Wanted, frozen
 
 AWAIT = "await"  # the state of a step that only watches a job which an earlier run has created
@@ -33,6 +34,8 @@ class Order:
     def is_incomplete(self, key: str) -> bool:
         """Return whether an instance of an unchanged job neither runs nor has ended by itself."""
         wanted = self.wanted[key]
+        if record := self.seen.records.get(key):
+            return bool(record["instances"] < wanted.description["instanceCount"])
         ended = {i for i, config in self.seen.ended.get(key, {}).items() if frozen(config) == frozen(wanted.config)}
         ended -= self.seen.interrupted.get(key, set())
         return bool({*range(wanted.description["instanceCount"])} - ended - {*self.seen.active.get(key, {})})
@@ -47,8 +50,11 @@ class Order:
         row = self.rows[other]
         if row.kind == "cron":
             return f"{other} is a cron job, which is never done"
-        if (row.kind, row.state, row.failed) == ("job", SAME, False) and self.is_incomplete(other):
-            return f"not all instances of {other} have run to their end. Run it again with `aurora job create`"
+        if (row.kind, row.state, row.failed) == ("job", SAME, False):
+            if self.seen.records.get(other, {}).get("end") == runs.UNKNOWN:
+                return f"{other} {row.why}. Run it again with `aurora job create`, or take it out of `after`"
+            if self.is_incomplete(other):
+                return f"not all instances of {other} have run to their end. Run it again with `aurora job create`"
         return f"{other} is refused" if row.state == REFUSED else ""
 
     def link(self, key: str, other: str) -> None:
@@ -59,7 +65,7 @@ class Order:
         elif (row.kind, row.state) == ("job", SAME) and other in self.seen.active:
             description = self.wanted[other].description
             self.steps[other] = {"kind": "job", "state": AWAIT, "key": other, "description": description}
-            self.steps[other]["must_finish"] = True
+            self.steps[other] |= {"must_finish": True, "digest": self.wanted[other].digest}
         if other in self.steps:
             step.setdefault("after", []).append(other)
         if row.failed or other in self.steps:

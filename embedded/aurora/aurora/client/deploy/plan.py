@@ -22,7 +22,8 @@ from ..commands.quota import amounts
 from ..commands.updates import GOING
 from ..exit_codes import INTERRUPTED, Exit
 from ..job_files import describe, same
-from . import compare, health, order, quota_use, refusals
+from . import compare, health, order, quota_use, refusals, runs
+from .run_store import RunStore
 from .scope import remove_cluster, within
 
 AT_ONCE = 8  # questions to the scheduler
@@ -54,6 +55,10 @@ def configs(tasks: dict[str, dict[int, Plain]]) -> dict[str, dict[int, Plain]]:
     return {key: {i: task["assignedTask"]["task"] for i, task in mine.items()} for key, mine in tasks.items()}
 
 
+def is_one_off(job: Plain) -> bool:
+    return not (job["service"] or job.get("cron_schedule"))
+
+
 def list_added_instances(instructions: Plain) -> set[int]:
     def list_instances(groups: list[Plain]) -> set[int]:
         spans = (span for group in groups for span in group.get("instances", []))
@@ -65,14 +70,42 @@ def list_added_instances(instructions: Plain) -> set[int]:
 class Cluster:
     """The scheduler's side of the plan."""
 
-    def __init__(self, name: str, limits: dict[str, int] | None = None) -> None:
+    def __init__(self, name: str, limits: dict[str, int] | None = None, login: str = "") -> None:
         self.name, self.api, self.limits = name, Api(name), refusals.DEFAULT_LIMITS | (limits or {})
         self.notes: list[str] = []
         self.quota_answers: dict[str, Plain] = {}
         self.latest: set[str] = set()  # the id of the last task of each instance
         self.guard: Plain = {}  # what removals depend on
+        self.store = RunStore(name, login)
+        self.stored: dict[str, Plain] = {}  # the records of one-off jobs
+        self.unwritten: dict[str, Plain] = {}  # those that the scheduler knows better
+        self.known: dict[str, list[Plain]] = {}  # all tasks of the files' one-off jobs
 
-    def look(self, jobs: dict[str, Plain]) -> compare.Seen:
+    def read_records(self, jobs: dict[str, Plain], removes: bool) -> dict[str, Plain]:
+        """Return the records that count, because the scheduler knows nothing of their jobs."""
+        keys = [key_of(key) for key, job in jobs.items() if is_one_off(job["data"])]
+        for task in self.api.call("getTasksWithoutConfigs", query={"jobKeys": keys}).get("tasks", []) if keys else []:
+            self.known.setdefault(path_of(task["assignedTask"]["task"]["job"]), []).append(task)
+        self.stored = self.store.read() if keys or removes else {}
+        return {key: record for key, record in self.stored.items() if key not in self.known}
+
+    def check_records(self, rows: list[compare.Row], wanted: dict[str, compare.Wanted]) -> list[compare.Row]:
+        """Find the records that are out of date. Return the rows, with a refusal for each run that cannot be recorded."""
+        for key in (
+            row.key for row in rows if (row.kind, row.state) == ("job", compare.SAME) and row.key in self.known
+        ):
+            old = self.stored.get(key, {})
+            if (record := runs.make_record(wanted[key].digest, self.known[key], old)) != old:
+                self.unwritten[key] = record
+        writing = {row.key for row in rows if (row.kind, row.state) == ("job", compare.CREATE)}
+        writing |= {row.key for row in rows if row.state == compare.REMOVE and row.key in self.stored}
+        if not (writing or self.unwritten) or not (obstacle := self.store.find_obstacle()):
+            return rows
+        self.notes += [f"{key}: its run cannot be recorded, because {obstacle}" for key in self.unwritten]
+        self.unwritten, why = {}, f"its record cannot be written, because {obstacle}"
+        return [row._replace(state=compare.REFUSED, why=why) if row.key in writing else row for row in rows]
+
+    def look(self, jobs: dict[str, Plain], removes: bool = False) -> compare.Seen:
         """Return what the cluster has. Jobs are those of the files."""
         tasks = by_job(self.api.call("getTasksStatus", query={"statuses": ACTIVE}).get("tasks", []))
         ending = {key for key, mine in tasks.items() if all(task["status"] == "KILLING" for task in mine.values())}
@@ -87,7 +120,10 @@ class Cluster:
             self.latest.update(map(id_of, (ended.get(key, {}) | tasks.get(key, {})).values()))
         troubles = self.find_troubles({key: mine for key, mine in tasks.items() if key in jobs})
         updates, interrupted = self.updates(jobs), self.find_interrupted(jobs, ended)
-        return compare.Seen(configs(tasks), configs(ended), failed, crons, updates, ending, troubles, interrupted)
+        records = self.read_records(jobs, removes)
+        return compare.Seen(
+            configs(tasks), configs(ended), failed, crons, updates, ending, troubles, interrupted, records
+        )
 
     def find_interrupted(self, jobs: dict[str, Plain], ended: dict[str, dict[int, Plain]]) -> dict[str, set[int]]:
         """An earlier success does not count for a migration that somebody has started again and stopped half way."""
@@ -152,7 +188,8 @@ class Cluster:
         response = self.api.request("populateJobConfig", description=made)
         if response.get("responseCode") != "OK":
             return compare.Wanted(made, {}, refusal(response))
-        return compare.Wanted(made, self.api.content(response)["taskConfig"])
+        digest = runs.compute_digest(job["data"]) if is_one_off(data) else ""
+        return compare.Wanted(made, self.api.content(response)["taskConfig"], digest=digest)
 
     def request(self, wanted: compare.Wanted, data: Plain) -> Plain:
         """Return the JobUpdateRequest."""
@@ -180,7 +217,7 @@ class Cluster:
 
     def select(self, read: Plain, seen: compare.Seen, only: list[str], remove: list[str]) -> list[list[str]]:
         """Return only and remove without the cluster's name. Raises NoMatchError."""
-        known = {*read["jobs"], *read["quotas"], *seen.active, *seen.crons}
+        known = {*read["jobs"], *read["quotas"], *seen.active, *seen.crons, *seen.records}
         roles = {key.partition("/")[0] for key in known}
         short = {key: remove_cluster(key, self.name, roles) for key in (*only, *remove)}
         removed = {short[key] for key in remove}  # these may be gone already
@@ -206,7 +243,7 @@ class Cluster:
         self, read: Plain, only: list[str], remove: list[str], raise_quotas: bool = False
     ) -> tuple[list[compare.Row], dict[str, Plain]]:
         """Return the rows, and the steps for apply.py, by kind and key."""
-        tiers, seen = self.api.call("getTierConfigs"), self.look(read["jobs"])
+        tiers, seen = self.api.call("getTierConfigs"), self.look(read["jobs"], bool(remove))
         only, remove = self.select(read, seen, only, remove)
         jobs, quotas = (
             {k: v for k, v in read[name].items() if within(k, only or ["*"])} for name in ("jobs", "quotas")
@@ -222,13 +259,16 @@ class Cluster:
             quota_rows = [self.hold_back_quota(row, quotas[row.key]["amounts"]) for row in quota_rows]
         applied = {row.key for row in quota_rows if row.state != compare.LEFT}
         left_out = {*read["unselected_quotas"], *read["quotas"]} - applied
-        for row in [*quota_rows, *compare.plan(wanted, seen, only, remove, read["unread"], doubt)]:
+        job_rows = self.check_records(compare.plan(wanted, seen, only, remove, read["unread"], doubt), wanted)
+        for row in [*quota_rows, *job_rows]:
             step: Plain = {"kind": row.kind, "state": row.state, "key": row.key}
             if row.kind == "quota":
                 step["amounts"] = quotas[row.key]["amounts"]
             elif row.state in (compare.CREATE, compare.UPDATE):
                 step |= self.make_call(row, wanted[row.key], jobs[row.key]["data"], seen)
                 row = self.check_call(row, step)
+            elif row.state == compare.REMOVE and row.key in self.stored:
+                step["recorded"], row = True, row._replace(why=f"{row.why}; the record of its run will be deleted")
             rows[row.key] = row
             if row.state in CHANGES:
                 steps[row.key] = step
@@ -246,6 +286,9 @@ class Cluster:
         self.notes += [f"jobs_remove: there is nothing to remove below {key}" for key in idle]
         return [*rows.values()], {f"{step['kind']} {key}": step for key, step in steps.items()}
 
+    def is_forgotten(self, row: compare.Row) -> bool:
+        return (row.kind, row.state) == ("job", compare.SAME) and row.key not in self.known
+
     def guard_removals(self, rows: dict[str, compare.Row], steps: Plain, wanted: dict[str, compare.Wanted]) -> None:
         """Keep which jobs must be healthy before a removal, and say in the rows what rules removals out."""
         if not (removed := [key for key, step in steps.items() if step["state"] == compare.REMOVE]):
@@ -256,7 +299,7 @@ class Cluster:
         jobs = {
             row.key: {"kind": row.kind, "count": wanted[row.key].description["instanceCount"]}
             for row in ours
-            if row.kind in ("service", "job") and not obstacle
+            if row.kind in ("service", "job") and not obstacle and not self.is_forgotten(row)
         }
         self.guard = {"obstacle": obstacle, "jobs": jobs}
         for key in removed if obstacle else ():
@@ -265,7 +308,7 @@ class Cluster:
     def make_call(self, row: compare.Row, wanted: compare.Wanted, data: Plain, seen: compare.Seen) -> Plain:
         """Return the arguments with which a job is created or updated."""
         if row.state == compare.CREATE or row.kind == "cron":
-            return {"description": wanted.description}
+            return {"description": wanted.description, "digest": wanted.digest}
         begun = {"update": seen.updates[row.key]["key"]} if row.key in seen.updates else {}
         return {"request": self.request(wanted, data), **begun}
 
@@ -347,16 +390,19 @@ def write(path: Path, content: Any) -> None:
 
 
 def main() -> None:
-    """Read {"cluster", "only", "raise_quotas", "remove", "limits", "keep", "read"} from standard input, print the rows, and write the plan to `keep`.
+    """Read {"cluster", "only", "raise_quotas", "remove", "limits", "login", "check", "keep", "read"} from standard input.
 
+    Print the rows, and write the plan to `keep`. Without "check", record what the scheduler knows of one-off jobs.
     Without "read", compare the cluster once more with the files of the kept plan.
     """
     given = json.load(sys.stdin)
-    read, cluster = given.get("read"), Cluster(given["cluster"], given["limits"])
+    read, cluster = given.get("read"), Cluster(given["cluster"], given["limits"], given["login"])
     try:
         if read is None:  # a key of `only` may now match nothing, because its job is removed
             read, given["only"] = json.loads(Path(f"{given['keep']}.read").read_text()), []
         rows, steps = cluster.plan(read, given["only"], given["remove"], given.get("raise_quotas", False))
+        if cluster.unwritten and not given["check"]:
+            cluster.store.write(cluster.unwritten)
     except NoMatchError as error:
         json.dump({"no_match": str(error)}, sys.stdout)
         return

@@ -1,0 +1,208 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`jobs` does not repeat a one-off job because the scheduler has forgotten it."""
+
+import json
+import re
+
+import pytest
+import test_commands
+import test_many_jobs
+from test_commands import ok
+from test_many_jobs import service
+from test_releases import MIGRATE, WEB, end_migration, write_release
+
+run, world, many = test_commands.run, test_commands.world, test_many_jobs.many
+LOAD = "www-data/prod/load"
+STARTED = r"started at 20\d\d-\d\d-\d\dT[\d:]{8} UTC, and "
+
+
+def one_off(**more):
+    return {"a.aurora": service("load", **more).replace("Service(", "Job(")}
+
+
+@pytest.fixture
+def forget(run, aurora):
+    return lambda: ok(run("prune_tasks", "example", program=aurora.admin))
+
+
+def end_tasks(world, state, instances=(0, 1)):
+    for task in world.scheduler.tasks("RUNNING"):
+        if task["assignedTask"]["instanceId"] in instances:
+            world.scheduler.update({"task_id": {"value": task["assignedTask"]["taskId"]}, "state": state})
+
+
+@pytest.mark.parametrize(
+    ("fate", "end", "failed"), [("TASK_FINISHED", "has finished", False), ("TASK_FAILED", "has failed", True)]
+)
+def test_a_forgotten_job_does_not_run_again(many, world, forget, monkeypatch, fate, end, failed):
+    many.texts, world.fate = one_off(), lambda _task: fate
+    many.apply()
+    forget()
+    monkeypatch.setattr("getpass.getuser", lambda: "somebody else")
+    assert many.apply() == {}
+    (row,) = many.rows
+    assert (row.state, row.failed, bool(re.fullmatch(STARTED + end, row.why))) == ("same", failed, True), row
+
+
+@pytest.mark.parametrize(("looks", "end"), [(False, "its end is unknown"), (True, "has finished")])
+def test_a_later_run_records_the_end(many, world, forget, looks, end):
+    many.texts = one_off()
+    many.apply()
+    end_tasks(world, "TASK_FINISHED")
+    if looks:
+        many.apply()
+    forget()
+    state, why = many.plan()[LOAD]
+    assert (state, why.endswith(end)) == ("same", True), why
+
+
+def test_changed_settings_run_it_again_also_after_a_revert(many, world, forget):
+    world.fate = lambda _task: "TASK_FINISHED"
+    for command in ("first", "second", "first"):
+        many.texts = one_off(command=command)
+        assert many.apply() == {f"job {LOAD}": ("done", "finished")}
+        forget()
+    many.texts = one_off(command="first", instances=3, update="batch_size=2")  # these change no task
+    assert many.states() == {LOAD: "same"}
+
+
+def test_the_scheduler_counts_before_the_record(many, world, run, forget):
+    many.texts, world.fate = one_off(), lambda _task: "TASK_FAILED"
+    many.apply()
+    forget()
+    world.fate = lambda _task: "TASK_FINISHED"
+    ok(run("job", "create", "--wait-until=FINISHED", f"example/{LOAD}", "a.aurora"))
+    assert many.plan() == {LOAD: ("same", "already finished")}
+    forget()
+    assert many.plan()[LOAD][1].endswith("has finished")
+
+
+def test_a_job_from_before_the_records_gets_one(many, world, run, forget):
+    many.texts, world.fate = one_off(), lambda _task: "TASK_FINISHED"
+    many.read()
+    ok(run("job", "create", "--wait-until=FINISHED", f"example/{LOAD}", "a.aurora"))
+    assert many.apply() == {}
+    forget()
+    assert many.states() == {LOAD: "same"}
+
+
+def test_a_failure_stays_when_only_its_instance_is_forgotten(many, world):
+    many.texts = one_off()
+    many.apply()
+    end_tasks(world, "TASK_FAILED", [0])
+    end_tasks(world, "TASK_FINISHED", [1])
+    for state in ("FAILED", "FINISHED"):
+        many.plan()
+        (task,) = world.scheduler.tasks(state)
+        world.scheduler.store.delete(task["assignedTask"]["taskId"])
+    assert many.plan()[LOAD][1].endswith("has failed")
+
+
+def test_a_job_that_was_never_accepted_has_no_record(many, run):
+    many.texts = one_off()
+    many.plan()
+    many.texts = {"a.aurora": service("load", command="other")}
+    many.read()
+    ok(run("job", "create", f"example/{LOAD}", "a.aurora"))
+    assert (many.carry()[f"job {LOAD}"][0], many.records) == ("failed", {})
+
+
+def test_a_job_that_was_killed_while_it_waited_runs_again(many, run):
+    many.texts = {"a.aurora": one_off()["a.aurora"].replace("cpu=0.1", "cpu=100")}
+    many.plan()
+
+    def kill(_seconds):
+        patched.undo()
+        ok(run("job", "killall", f"example/{LOAD}"))
+
+    with pytest.MonkeyPatch.context() as patched:
+        patched.setattr("time.sleep", kill)
+        assert many.carry() == {f"job {LOAD}": ("failed", "the job was killed by someone else")}
+    state, why = many.plan()[LOAD]
+    assert (state, why.endswith("was killed")) == ("create", True), why
+
+
+@pytest.mark.parametrize(
+    ("end", "state", "said"),
+    [
+        ("TASK_FINISHED", "update", "update instances"),
+        ("TASK_FAILED", "update", f"stays as it is, because {MIGRATE} has failed"),
+        (None, "refused", "its end is unknown. Run it again"),
+    ],
+)
+def test_after_accepts_only_a_known_success(many, world, forget, end, state, said):
+    world.fate = lambda task: "TASK_FINISHED" if "migrate 1" in str(task) else "TASK_RUNNING"
+    many.texts = write_release(1)
+    many.apply()
+    many.texts = write_release(2)
+    many.apply(times=4)  # and is interrupted
+    end_migration(world.scheduler, end or "TASK_FINISHED")
+    if end:
+        many.plan()
+    forget()
+    rows = many.plan()
+    assert (rows[MIGRATE][0], rows[WEB][0], said in rows[WEB][1]) == ("same", state, True), rows
+
+
+def test_only_jobs_remove_deletes_a_record(many, world, forget):
+    many.texts, world.fate = one_off(), lambda task: "TASK_RUNNING" if "serve" in str(task) else "TASK_FINISHED"
+    many.texts["old.aurora"] = service("old", command="serve")
+    many.apply()
+    forget()
+    many.texts, many.remove = one_off(), ["*"]
+    assert many.apply() == {"service www-data/prod/old": ("done", "killed")}, "a forgotten job holds no removal back"
+    many.texts, many.remove = {"web.aurora": service("web", command="serve")}, ["www-data/test"]
+    assert [*many.apply()] == [f"service {WEB}"]
+    assert [*many.records] == [LOAD]
+    many.remove = ["www-data/prod"]
+    assert (many.apply(), many.records) == ({f"job {LOAD}": ("done", "removed")}, {})
+    many.texts |= one_off()
+    assert many.states()[LOAD] == "create"
+
+
+def test_a_job_that_cannot_be_recorded_does_not_start(many):
+    many.texts, many.obstacle = one_off() | {"web.aurora": service("web")}, "of a test"
+    assert many.plan() == {LOAD: ("refused", "its record cannot be written, because of a test"), WEB: ("create", "")}
+
+
+@pytest.mark.parametrize("data", [b"", b"[]", b'{"digest": "a"}', b"\xff"])
+def test_a_damaged_record_is_not_taken_for_none(many, data):
+    from aurora.client.deploy import runs
+
+    many.texts, many.records[LOAD] = one_off(), runs.parse(data)
+    assert many.states() == {LOAD: "refused"}
+
+
+def test_a_record_of_2_0_0_still_counts(many):
+    """Never change the stored text: a new digest would repeat every migration."""
+    from aurora.client.deploy import runs
+
+    stored = (
+        b'{"digest": "34d82f9ae21cea6b15f73a4157673f0c5624d8b3956349669b9b677be0673a1c", '
+        b'"started": 1799120000000, "instances": 2, "end": "finished"}'
+    )
+    many.texts, many.records[LOAD] = one_off(), runs.parse(stored)
+    assert many.plan() == {LOAD: ("same", "started at 2027-01-05T03:33:20 UTC, and has finished")}
+
+
+def test_only_auroras_login_writes_in_zookeeper(aurora, zookeeper, zk, monkeypatch):
+    from aurora.client.deploy.run_store import NO_LOGIN, RunStore
+    from aurora.client.exit_codes import Exit
+
+    zookeeper.write_clusters(zk=zookeeper.zk, scheduler_zk_path="/recorded/scheduler")
+    monkeypatch.setenv("AURORA_CONFIG_ROOT", str(zookeeper.base))
+    monkeypatch.setenv("HOME", str(zookeeper.base))
+    ours, record = RunStore("example", "aurora:secret"), {"digest": "a", "started": 1, "instances": 1, "end": "unknown"}
+    assert (ours.read(), ours.find_obstacle(), zk.exists("/recorded")) == ({}, "", None)
+    for end in ("unknown", "finished"):
+        ours.write({LOAD: record | {"end": end}})
+    assert json.loads(zk.get("/recorded/scheduler@runs/www-data:prod:load")[0]) == record | {"end": "finished"}
+    for other in (RunStore("example"), RunStore("example", "executors:secret"), RunStore("example", "aurora:old")):
+        assert other.find_obstacle() == NO_LOGIN
+        for change in (lambda s: s.write({LOAD: record}), lambda s: s.write({WEB: record}), lambda s: s.delete(LOAD)):
+            with pytest.raises(Exit, match="accepts no login"):
+                change(other)
+    assert (ours.find_obstacle(), ours.read()) == ("", {LOAD: record | {"end": "finished"}})
+    for _again in range(2):
+        ours.delete(LOAD)
+    assert ours.read() == {}
