@@ -23,7 +23,7 @@ UNREADABLE = re.compile(
 OUTSIDE = re.compile(r"No space left on device|Disk quota exceeded|Read-only file system|Permission denied")
 # The most telling kind first: Mesos' last words, an exception, a logged error, a warning, and systemd's note of the exit.
 KINDS = (
-    re.compile(r"^F\d{4} |EXIT with status"),
+    re.compile(r"^F\d{4} |EXIT with status|Agent asked to shut down by"),
     re.compile(r"^(Caused by: )?[\w.$]+(Exception|Error)\b"),
     re.compile(r"^E\d{4} |\b(ERROR|ALERT|CRITICAL)\b|level=error|^Failed to (?!start)"),
     re.compile(r"^W\d{4} |\bWARN(ING)?\b"),

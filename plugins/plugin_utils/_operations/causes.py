@@ -12,6 +12,7 @@ from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import LEADING
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.copied_agents import name_id_file
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import contradictions
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import OUTAGE, Groups, Looks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.faults import SEPARATE, SYMPTOMS, Fault, Kind
@@ -31,6 +32,7 @@ Connections = Mapping[str, Mapping[str, Mapping[str, str]]]  # machine -> peer -
 TRACED = 3  # daemons whose last lines are shown
 # No restart ends this error of ZooKeeper. The survivor of a lost majority has it too, and must keep its state.
 AHEAD = re.compile(r"Leaders epoch, \w+ is less than accepted epoch")
+GONE = "Agent has been marked gone"  # the master's reason, in the agent's log
 
 
 def _name_disk_fault(said: str) -> str:
@@ -137,6 +139,10 @@ def _find_unit_faults(
         error = errors.get(unit, {}) if kind in SYMPTOMS else {}
         if others_serve and AHEAD.search(error.get("line", "")):
             kind, words = Kind.LOST, "has a state that its leader does not accept"
+        if GONE in error.get("line", "") and seen.get("member"):
+            text = "mesos-agent cannot register, because the master has marked its id as gone"
+            yield Fault(host, Kind.GONE, text, component, unit, path=name_id_file(seen["settings"]))
+            continue
         fault = Fault(host, kind, f"{unit.removesuffix('.service')} {words}", component, unit)
         if kind in (Kind.STOPPED, *SYMPTOMS):
             fault = contradictions.explain_failure(fault, seen, findings)

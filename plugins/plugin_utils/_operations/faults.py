@@ -24,6 +24,7 @@ class Kind(IntEnum):
     STOPPED = auto()
     HANGS = auto()
     REMOVED = auto()  # Aurora's framework
+    GONE = auto()  # an agent, whose id the master never accepts again
     BLOCKED = auto()  # a daemon, by something for which site refuses to run
     INCOMPLETE = auto()  # a daemon lacks a program
     EDITED = auto()  # an agent's settings, by hand
@@ -41,6 +42,7 @@ SYMPTOMS = (Kind.DIFFERS, Kind.FAILS, Kind.IDLE)
 # These explain no other fault of their machine, and no other fault explains them.
 SEPARATE = (
     Kind.REMOVED,
+    Kind.GONE,
     Kind.BLOCKED,
     Kind.INCOMPLETE,
     Kind.EDITED,
@@ -58,3 +60,4 @@ class Fault:
     component: str = ""  # "" for the whole machine
     unit: str = ""
     unaware: tuple[str, ...] = ()  # the leading scheduler, if it has not noticed that its framework was removed
+    path: str = ""  # that the remedy names

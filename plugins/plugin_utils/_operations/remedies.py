@@ -78,6 +78,8 @@ def advise_on_machines(faults: list[Fault], local: bool) -> list[str]:
         steps.append(
             f"Repair the network, the firewall or the hosts file of {join_names(cut_off)}. Restart nothing: the daemons join again by themselves."
         )
+    for gone in (fault for fault in faults if fault.kind == Kind.GONE):
+        steps.append(f"The agent registers as a new agent without its old id. On {gone.host}, run: rm {gone.path}")
     if bare := _list_hosts(faults, Kind.NO_OWN_EXECUTOR):
         steps.append(
             f"Put the executor on {join_names(bare)}, or correct aurora_scheduler_executor_path. aurora.cluster.site does not install that file."

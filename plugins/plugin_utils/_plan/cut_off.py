@@ -20,7 +20,8 @@ from .rows import LEFT, REFUSED, Row
 AGENT = "mesos_slave"
 REASON = (
     "the agent runs tasks, but the inventory lacks its machine, so this run would shut the agent out. "
-    "If an inventory source could not be read, fix the source. Otherwise put the machine back, and run aurora.cluster.remove. "
+    "If an inventory source could not be read, fix the source. "
+    "If the machine is dead, wait 75 s until Mesos has noticed, and run this again. Otherwise put the machine back, and run aurora.cluster.remove. "
     "To shut the machine out immediately, run aurora.cluster.firewall and aurora.cluster.hosts."
 )
 

@@ -281,6 +281,23 @@ def test_that_error_is_no_proof_of_lost_state_while_no_quorum_serves(cluster):
     assert [command.split()[-1] for command in diagnose(cluster)[1]] == ["restart_components=zookeeper"]
 
 
+def test_an_agent_that_is_marked_as_gone_gets_the_step_to_a_new_id(cluster):
+    journal = (
+        "W0105 03:44:14.229045  1898 slave.cpp:1 an unrelated warning\n"
+        "I0105 03:44:14.963675  1898 slave.cpp:1039] Agent asked to shut down by master@192.0.2.2:5050 because 'Agent has been marked gone'\n"
+        "I0105 03:44:14.963699  1898 slave.cpp:1002] Agent terminating\n"
+    )
+    cluster["c"][answers.OUTAGE]["errors"]["mesos-agent.service"] = select_error(journal, 1)
+    put(cluster, "c", "mesos_slave", member="S1", **FAILING)
+    cluster["c"]["ansible_facts"]["aurora_cluster_mesos_slave"]["settings"]["work_dir"] = "/srv/agent"
+    status = cluster_status(GROUPS, cluster, [])
+    assert status["problems"] == ["c: mesos-agent cannot register, because the master has marked its id as gone"]
+    [step] = status["advice"]
+    assert step.endswith("On c, run: rm /srv/agent/meta/slaves/latest")
+    put(cluster, "c", "mesos_slave", "follower", member="S2")  # the line is still in the journal
+    assert diagnose(cluster) == ([], [])
+
+
 EXECUTOR, WORK_DIR = "/usr/share/aurora/bin/thermos_executor.pex", "/var/lib/mesos/agent"
 DISK = {"path": WORK_DIR, "found": "/var", "free_mb": 5000, "size_mb": 9000, "files_left": 9, "read_only": False}
 NGINX = {"port": 5050, "address": "0.0.0.0", "pid": 812, "command": "nginx", "unit": "nginx.service"}

@@ -111,6 +111,7 @@ def test_only_a_plan_that_writes_the_files_refuses():
     [refusal] = cluster_plan(hostvars, groups, ["master"], [], writes_hosts=True)["refusals"]
     assert refusal.startswith("mesos_slave on agent: the agent runs tasks")
     assert "fix the source" in refusal
+    assert "If the machine is dead, wait 75 s" in refusal
     assert "put the machine back, and run aurora.cluster.remove" in refusal
 
 
