@@ -147,6 +147,12 @@ def test_file_is_saved(cluster, page, tmp_path):
     assert page.request.get(page.url).body() == file.read_bytes()  # as a program that is given the page's address
 
 
+def test_agent_leads_to_its_tasks_and_a_task_to_its_job(cluster, page):
+    page.goto(cluster.url)
+    click(page, "agents", AGENT, re.compile("prod-rotates-0"), "job www-data/prod/rotates")
+    expect(page.get_by_role("heading", name="1 of 1 instances is running")).to_be_visible()
+
+
 def test_old_link_has_a_way_back(cluster, page):
     page.goto(f"http://{AGENT}:1338/task/www-data-prod-gone-0-1")
     expect(page.get_by_text("Mesos deletes the sandbox of an ended task")).to_be_visible()

@@ -259,6 +259,15 @@ def test_process_of_an_ended_task_does_not_run(ask, tmp_path):
         assert "RUNNING" not in ask(path)
 
 
+def test_link_to_the_job_takes_the_proxy(ask, tmp_path, monkeypatch):
+    write_ours(tmp_path, "new", scheduler="http://one:8081")
+    write_former(tmp_path, "former")
+    assert 'href="http://one:8081/scheduler/www/prod/web"' in ask("/task/new")
+    monkeypatch.setenv("OBSERVER_SCHEDULER_TLS_PORT", "8443")
+    assert 'href="https://one:8443/scheduler/www/prod/web"' in ask("/task/new")
+    assert "/scheduler/" not in ask("/task/former")
+
+
 def test_letter_that_is_never_whole_is_no_end(tmp_path):
     (tmp_path / "latin").write_bytes(b"caf\xe9")
     found = files.chunk(open_below(tmp_path, ["latin"]), 3, 10)

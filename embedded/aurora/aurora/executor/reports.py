@@ -44,6 +44,7 @@ class Checkpoint:
             "job": f"{given.role}/{given.environment}/{given.name}",
             "instance": given.instance,
             "host": given.host,
+            "scheduler": given.scheduler,
             "user": sandbox.user.pw_name,
             "state": RUNNING,
             "started": time.time(),

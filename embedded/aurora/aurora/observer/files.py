@@ -32,7 +32,7 @@ def tail(handle: int) -> tuple[bytes, int]:
 
 def chunk(handle: int, offset: int, length: int, exact: bool = False) -> dict[str, Any]:
     """Return a part of a file as text, which breaks off before a letter that is there in part only. An offset of -1 asks
-    for the size alone. exact: a byte that is not UTF-8 becomes a lone surrogate, from which the client restores it."""
+    only for the size. exact: a byte that is not UTF-8 becomes a lone surrogate, from which the client restores it."""
     with open(handle, "rb") as file:
         if offset < 0:
             return {"offset": file.seek(0, os.SEEK_END), "length": 0}

@@ -23,7 +23,7 @@ def read_on(open_file: Callable[[str], int | None], stream: str, position: Posit
 
     parts: list[dict[str, str]] = []
     log = Log(ask, stream, lambda note: parts.append({"note": note}))
-    log.told_of_drop = True  # the page has one notice for all that it does not show
+    log.told_of_drop = True  # the page has its own notice for earlier output
     is_start_hidden = False
     if position:
         log.number, log.offset, log.file = position["number"], position["offset"], position

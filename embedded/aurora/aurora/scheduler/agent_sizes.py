@@ -5,13 +5,10 @@ from __future__ import annotations
 
 import collections
 import time
-from typing import TYPE_CHECKING
+from typing import Any
 
 from ..common.states import LAUNCHED
 from . import offers
-
-if TYPE_CHECKING:
-    from .scheduler import Scheduler
 
 Size = dict[str, float]  # cpus, mem and disk
 INTERVAL = 10  # seconds between two samples of an agent
@@ -19,7 +16,7 @@ SAMPLES = 3  # the largest counts, because an offer can lack what a task has jus
 
 
 class AgentSizes:
-    def __init__(self, scheduler: Scheduler) -> None:
+    def __init__(self, scheduler: Any) -> None:
         self.scheduler = scheduler
         self.next_sample: dict[str, float] = {}
         self.samples: dict[str, collections.deque[Size]] = {}
