@@ -73,6 +73,16 @@ def test_another_failure_names_the_machine_and_its_error(cluster):
     assert (done.returncode, "On one:" in done.stdout, "boom" in done.stdout) == (2, True, True), done.stdout[-4000:]
 
 
+@pytest.mark.parametrize("value", ["collect_since=nonsense", "collect_directory=/dev/null/x"])
+def test_collect_prints_its_error_once(cluster, monkeypatch, value):
+    slow = slow_down(cluster, "one", "nothing")
+    monkeypatch.setitem(cluster.environment, "ANSIBLE_STDOUT_CALLBACK", "aurora.cluster.brief")
+    done = cluster.play("collect", slow, "-e", value)
+    said = done.stdout + done.stderr
+    assert (done.returncode, said.count("ERROR"), "above" in said) == (2, 1, False), said
+    assert value.partition("=")[2] in said
+
+
 def test_backup_waits_longer_than_the_limit(cluster):
     slow = slow_down(cluster, "two", "machine_info", pause=5)
     done = cluster.play("backup", slow, "-e", "status_timeout=1")

@@ -12,6 +12,7 @@ from ansible.playbook.task import Task
 from ansible_collections.aurora.cluster.plugins.plugin_utils._brief.reasons import is_in
 
 FAILS = {"ansible.builtin.fail", "ansible.legacy.fail", "fail"}
+SEE_ABOVE = "See the error above."  # of a rescue that only keeps its machine failed
 
 
 @dataclass
@@ -70,7 +71,7 @@ class Errors:
         # With any_errors_fatal, a machine can run the rescue for the failure of another machine.
         causes = [other for other in guarded if other.host == host] or guarded
         self._rescued = [other for other in self._rescued if other not in causes]
-        chain = [*causes, failure]
+        chain = causes if text == SEE_ABOVE and (causes or self._found) else [*causes, failure]
         for number, one in enumerate(chain):
             one.first, one.follows = chain[0].title, number
             # A rescue often quotes the error that it explains.
