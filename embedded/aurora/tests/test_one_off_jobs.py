@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`jobs` does not repeat a one-off job because the scheduler has forgotten it."""
 
+import io
 import json
 import re
 
@@ -84,6 +85,19 @@ def test_a_job_from_before_the_records_gets_one(many, world, run, forget):
     assert many.apply() == {}
     forget()
     assert many.states() == {LOAD: "same"}
+
+
+def test_check_mode_records_nothing(many, run, monkeypatch, tmp_path):
+    from aurora.client.deploy import plan
+
+    many.texts = one_off()
+    given = {"cluster": "example", "only": [], "remove": [], "limits": {}, "login": "", "read": many.read()}
+    ok(run("job", "create", f"example/{LOAD}", "a.aurora"))
+    for check, recorded in ((True, []), (False, [LOAD])):
+        text = json.dumps(given | {"check": check, "keep": str(tmp_path / "plan.json")})
+        monkeypatch.setattr("sys.stdin", io.StringIO(text))
+        plan.main()
+        assert [*many.records] == recorded
 
 
 def test_a_failure_stays_when_only_its_instance_is_forgotten(many, world):

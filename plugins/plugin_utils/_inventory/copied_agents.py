@@ -17,8 +17,13 @@ AGENT = "mesos_slave"
 
 
 def name_id_file(settings: Mapping[str, Any]) -> str:
-    """Return the link to an agent's id, for a shell. Without the link, the agent registers as a new agent."""
+    """Return the quoted path of the link to an agent's id. Without the link, the agent registers as a new agent."""
     return shlex.quote(f"{settings['work_dir']}/meta/slaves/latest")
+
+
+def _find_raw_look(hostvars: Any, machine: str, component: str) -> dict[str, Any]:
+    """Each plan asks about each agent, and Ansible would search all facts for templates."""
+    return find_look(hostvars.raw_get(machine) if hasattr(hostvars, "raw_get") else hostvars[machine], component)
 
 
 def _list_owners(hostvars: Hostvars, groups: Groups) -> dict[str, list[str]]:
@@ -26,7 +31,7 @@ def _list_owners(hostvars: Hostvars, groups: Groups) -> dict[str, list[str]]:
     owners: dict[str, list[str]] = {}
     agents = groups.get(AGENT, [])
     for machine, name in zip(agents, agent_names(agents, hostvars), strict=True):
-        seen = find_look(hostvars[machine], AGENT)
+        seen = _find_raw_look(hostvars, machine, AGENT)
         if not seen or seen.get("settings") is not None or seen.get("problems"):
             owners.setdefault(name.lower(), []).append(machine)
     return owners
@@ -45,11 +50,12 @@ def _is_working_elsewhere(name: str, seen: Mapping[str, Any], hostvars: Hostvars
 
 
 def find_copies(machines: list[str], hostvars: Hostvars, groups: Groups) -> dict[str, str]:
-    """Return machine -> refusal, for each machine whose deployed name is not its own, but that of another machine's agent."""
+    """Return machine -> refusal of each machine whose deployed name is not its own, but that of another machine's agent."""
     renamed = {}
     for machine in (machine for machine in machines if machine in hostvars):
-        seen, wanted = find_look(hostvars[machine], AGENT), hostvars[machine].get("mesos_slave_hostname") or machine
-        if (seen.get("settings") or {}).get("hostname") not in (None, "", wanted):
+        seen = _find_raw_look(hostvars, machine, AGENT)
+        deployed = (seen.get("settings") or {}).get("hostname")
+        if deployed and deployed != seen["wanted"].get("hostname"):
             renamed[machine] = seen
     owners, found = _list_owners(hostvars, groups) if renamed else {}, {}
     for machine, seen in renamed.items():
@@ -65,7 +71,7 @@ def find_copies(machines: list[str], hostvars: Hostvars, groups: Groups) -> dict
 
 
 def find_unprepared_copies(machines: list[str], hostvars: Hostvars, groups: Groups) -> dict[str, str]:
-    """Like find_copies, for the plan. A copy without the original's id only needs its own settings, and no drain."""
+    """Return the copies that the plan refuses. A copy without the original's id only needs its own settings, and no drain."""
     copies = find_copies(machines, hostvars, groups)
     return {
         machine: why for machine, why in copies.items() if find_look(hostvars[machine], AGENT)["state"] is not False

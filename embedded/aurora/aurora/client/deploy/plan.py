@@ -78,7 +78,7 @@ class Cluster:
         self.guard: Plain = {}  # what removals depend on
         self.store = RunStore(name, login)
         self.stored: dict[str, Plain] = {}  # the records of one-off jobs
-        self.unwritten: dict[str, Plain] = {}  # those that the scheduler knows better
+        self.unwritten: dict[str, Plain] = {}  # newer records, from what the scheduler knows
         self.known: dict[str, list[Plain]] = {}  # all tasks of the files' one-off jobs
 
     def read_records(self, jobs: dict[str, Plain], removes: bool) -> dict[str, Plain]:
