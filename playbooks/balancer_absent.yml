@@ -4,6 +4,9 @@
 - name: Check that the inventory has machines
   ansible.builtin.import_playbook: plays/require_hosts.yml
 
+- name: Find how the running cluster is secured
+  ansible.builtin.import_playbook: plays/hold_back.yml
+
 - name: Remove the load balancer
   hosts: aurora_cluster
   gather_facts: false

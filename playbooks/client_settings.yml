@@ -3,6 +3,9 @@
 - name: Check that the inventory has machines
   ansible.builtin.import_playbook: plays/require_hosts.yml
 
+- name: Find how the running cluster is secured
+  ansible.builtin.import_playbook: plays/hold_back.yml
+
 - name: Write the settings for a user's clients
   # In a cluster without schedulers, the first machine reports the error. Ansible would warn of a missing group.
   hosts: "{{ 'aurora_scheduler:' if 'aurora_scheduler' in groups else '' }}aurora_cluster[0]"

@@ -3,6 +3,9 @@
 - name: Check that the inventory has machines
   ansible.builtin.import_playbook: plays/require_hosts.yml
 
+- name: Find how the running cluster is secured
+  ansible.builtin.import_playbook: plays/hold_back.yml
+
 - name: Configure the firewall on every machine
   hosts: aurora_cluster
   gather_facts: false

@@ -15,6 +15,9 @@
           playbook again.
       when: groups['devtools'] | default([]) | length == 0
 
+- name: Find how the running cluster is secured
+  ansible.builtin.import_playbook: plays/hold_back.yml
+
 - name: Run Hello World
   hosts: devtools[0]
   gather_facts: false

@@ -24,6 +24,10 @@
   vars:
     __machines: "{{ groups['cluster_monitoring'] | default([]) + groups['devtools'] | default([]) }}"
 
+- name: Find how the running cluster is secured
+  ansible.builtin.import_playbook: plays/hold_back.yml
+  vars: {_run_deploys: true}
+
 - name: Check the inventory and the machines
   ansible.builtin.import_playbook: preflight.yml
 

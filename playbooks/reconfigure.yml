@@ -4,6 +4,10 @@
 - name: Check that the inventory has Mesos masters
   ansible.builtin.import_playbook: plays/require_masters.yml
 
+- name: Find how the running cluster is secured
+  ansible.builtin.import_playbook: plays/hold_back.yml
+  vars: {_run_deploys: true}
+
 - name: Check the inventory and the machines
   ansible.builtin.import_playbook: preflight.yml
 

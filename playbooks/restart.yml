@@ -22,6 +22,9 @@
       when: "'restart_reinit' | aurora.cluster._read == []"
       run_once: true
 
+- name: Find how the running cluster is secured
+  ansible.builtin.import_playbook: plays/hold_back.yml
+
 - name: Check the inventory and the machines
   ansible.builtin.import_playbook: preflight.yml
 

@@ -33,6 +33,9 @@
       when: __passed | length > 0
       run_once: true
 
+- name: Find how the running cluster is secured
+  ansible.builtin.import_playbook: plays/hold_back.yml
+
 - name: Check the inventory and the machines
   ansible.builtin.import_playbook: preflight.yml
 

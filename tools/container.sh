@@ -13,7 +13,7 @@ image="${CONTAINER_IMAGE:-docker.io/library/debian:12}"
 read -ra options <<<"${CONTAINER_OPTIONS:-}" # for the engine's `run`, such as --env http_proxy=http://proxy:3128
 
 # On this computer at 127.0.0.1, and in the container: port, machine, the machine's port.
-interfaces=("5050 mesos-master 5050" "8081 aurora-scheduler 8081" "1338 mesos-slave1 1338" "1339 mesos-slave2 1338")
+interfaces=("5050 mesos-master 5050" "8443 aurora-scheduler 8443" "1338 mesos-slave1 1338" "1339 mesos-slave2 1338")
 # The cluster works without this port, so it may be taken.
 balancer="18080 devtools1 80"
 

@@ -1,6 +1,9 @@
 ---
 # Imported by playbooks that report the state of the cluster. It continues without machines that do not answer.
 # With `_run_timeout`, a machine that needs more seconds for a task is asked nothing more.
+- name: Find how the running cluster is secured
+  ansible.builtin.import_playbook: hold_back.yml
+
 - name: Query every machine
   hosts: "{{ 'aurora_cluster' | aurora.cluster._with_whole_values | aurora.cluster.preloaded }}"
   gather_facts: false

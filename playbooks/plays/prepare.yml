@@ -1,5 +1,9 @@
 ---
 # Begins the playbook of one component, which is in `_run_components`.
+- name: Find how the running cluster is secured
+  ansible.builtin.import_playbook: hold_back.yml
+  vars: {_run_deploys: true, _run_brings: "{{ _run_components }}"}
+
 - name: Check the inventory and the machines
   ansible.builtin.import_playbook: ../preflight.yml
 

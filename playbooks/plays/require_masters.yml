@@ -15,3 +15,6 @@
           masters.
       when: groups['mesos_master'] | default([]) | length == 0
       run_once: true
+
+- name: Find how the running cluster is secured
+  ansible.builtin.import_playbook: hold_back.yml

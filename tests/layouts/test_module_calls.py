@@ -27,7 +27,7 @@ PACKAGES = {
     "aurora-executor": "mesos_slave_executor_package_version",
     "aurora-tools": "devtools_package_version",
 }
-FIRST_CALLS, UNCHANGED_CALLS = 77, 14
+FIRST_CALLS, UNCHANGED_CALLS = 79, 14
 
 
 @pytest.fixture
@@ -46,7 +46,6 @@ def write_inventory(home: Path) -> Path:
         "ansible_user": "root",
         "ansible_python_interpreter": "/usr/bin/python3",
         "aurora_cluster_name": "example",
-        "aurora_cluster_security": "tls",
         "aurora_cluster_packages": {"directory": str(home / "packages")},
     }
     groups = {}
@@ -58,7 +57,7 @@ def write_inventory(home: Path) -> Path:
 
 
 @pytest.mark.operation
-def test_six_machines_with_tls(machines: Machines) -> None:
+def test_six_machines_with_the_defaults(machines: Machines) -> None:
     inventory = write_inventory(machines.directory / "home")
     for wanted in (FIRST_CALLS, UNCHANGED_CALLS):
         done = machines.play(inventory, "aurora.cluster.site")

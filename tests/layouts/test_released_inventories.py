@@ -15,6 +15,7 @@ SITE = "aurora.cluster.site"
 MASTERS = {"zookeeper", "mesos-master", "aurora-scheduler"}
 AGENT = {"mesos-agent", "thermos"}
 PROXY, BALANCER = "aurora-proxy", "cluster-balancer"
+LEVEL = "aurora_cluster_security=tls"  # an inventory that joins other servers must name it
 NODES = {"node1": 11, "node2": 12, "node3": 13}
 # The pages leave these to the reader.
 PACKAGES = json.dumps({"aurora_cluster_packages": {"directory": "{{ inventory_dir }}/packages"}})
@@ -63,15 +64,20 @@ def test_the_play_of_plain_roles_and_then_the_imported_playbook(make_project):
     project = make_project(**NODES)
     project.add_packages("inventories/packages")
     project.play("inventories/nodes.yml", "playbooks/plain_roles.yml")
-    assert project.list_daemons() == dict.fromkeys(NODES, MASTERS | AGENT)
+    assert project.list_daemons() == dict.fromkeys(NODES, MASTERS | AGENT | {PROXY})
     for node in NODES:
         assert list_servers(project, node) == {"1": "node1", "2": "node2", "3": "node3"}
         assert read_setting(project, node, "MESOS_QUORUM") == {"2"}
         assert "node1" in project.run_command(node, "cat /etc/aurora/clusters.json")
 
+    # The page no longer has the line on security.
+    inventory = project.home / "inventories/nodes.yml"
+    project.write("inventories/plain.yml", inventory.read_text().replace("    aurora_cluster_security: tls\n", ""))
+    assert not any(count_changes(project.play("inventories/plain.yml", "playbooks/plain_roles.yml")).values())
+
     project.run_command("node2", "systemctl stop thermos")
     said = project.play("inventories/nodes.yml", "playbooks/import.yml")
-    assert project.list_daemons() == dict.fromkeys(NODES, MASTERS | AGENT)
+    assert project.list_daemons() == dict.fromkeys(NODES, MASTERS | AGENT | {PROXY})
     assert [host for host, count in count_changes(said).items() if count] == ["node2"]
 
 
@@ -89,7 +95,7 @@ def test_the_plays_of_the_roles_one_after_the_other(make_project):
         "zookeeper": {"zookeeper"},
         "mesos_master": {"mesos-master"},
         "mesos_slave": AGENT,
-        "aurora_scheduler": {"aurora-scheduler"},
+        "aurora_scheduler": {"aurora-scheduler", PROXY},
         "devtools": set(),
         "cluster_balancer": {BALANCER},
         "cluster_monitoring": {"cluster-prometheus", "cluster-exporter"},
@@ -115,10 +121,14 @@ def test_the_partial_clusters_build_on_each_other(make_project):
     project.add_packages("inventories/packages")
     project.play("inventories/only_zookeeper.yml", SITE)
     assert project.list_daemons() == {"node1": {"zookeeper"}, "node2": set()}
-    project.play("inventories/only_mesos.yml", SITE, "-e", PACKAGES)
+    project.play("inventories/only_mesos.yml", SITE, "-e", PACKAGES, "-e", LEVEL)
     assert project.list_daemons() == {"node1": {"zookeeper"}, "node2": {"mesos-master", "mesos-agent"}}
-    assert read_setting(project, "node2", "MESOS_ZK") == {"zk://192.0.2.11:2181/mesos"}
-    project.play("inventories/only_agents.yml", SITE, "-e", PACKAGES)
+    assert (
+        project.run_command("node2", "cat /etc/aurora-cluster/mesos-master-zk")
+        .strip()
+        .endswith("@192.0.2.11:2181/mesos")
+    )
+    project.play("inventories/only_agents.yml", SITE, "-e", PACKAGES, "-e", LEVEL)
     assert project.list_daemons()["node1"] == {"zookeeper", "mesos-agent"}
     assert read_setting(project, "node1", "MESOS_MASTER") == {"zk://192.0.2.11:2181/mesos"}
 
@@ -156,7 +166,7 @@ SIX = {
     "mesos-master": {"mesos-master"},
     "mesos-slave1": AGENT,
     "mesos-slave2": AGENT,
-    "aurora-scheduler": {"aurora-scheduler"},
+    "aurora-scheduler": {"aurora-scheduler", PROXY},
     "devtools1": {BALANCER},
 }
 
@@ -164,7 +174,7 @@ SIX = {
 @pytest.mark.beyond_core
 @pytest.mark.parametrize(
     ("name", "daemons", "agent", "memory"),
-    [("local", SIX, "mesos-slave1", 768), ("one", {"one": MASTERS | AGENT}, "one", 512)],
+    [("local", SIX, "mesos-slave1", 768), ("one", {"one": {*MASTERS, *AGENT, PROXY}}, "one", 512)],
     ids=["local", "one"],
 )
 def test_the_inventories_for_this_computer(make_project, name, daemons, agent, memory):

@@ -3,10 +3,12 @@
 
 from __future__ import annotations
 
+import base64
 import json
 import os
 import re
 import signal
+import ssl
 import subprocess
 import time
 import urllib.request
@@ -88,8 +90,15 @@ class Scenario:
         return self._machines[name]
 
     def get(self, name: str, port: int, path: str):
-        """The JSON a machine answers with."""
-        with urllib.request.urlopen(f"http://{self.addresses[name]}:{port}{path}", timeout=60) as answer:
+        """The JSON a machine answers with. A set with the default level has its secrets beside its machines."""
+        secrets, scheme, headers, context = self.state / "secrets", "http", {}, None
+        if (secrets / "operator").exists():
+            login = f"operator:{(secrets / 'operator').read_text().strip()}"
+            headers["Authorization"] = f"Basic {base64.b64encode(login.encode()).decode()}"
+            if port != 8081:  # Aurora has no TLS of its own
+                scheme, context = "https", ssl.create_default_context(cafile=secrets / "ca.crt")
+        request = urllib.request.Request(f"{scheme}://{self.addresses[name]}:{port}{path}", headers=headers)
+        with urllib.request.urlopen(request, timeout=60, context=context) as answer:
             return json.load(answer)
 
     def command(self, arguments: tuple[str | Path, ...], variables: dict | None) -> list[str | Path]:

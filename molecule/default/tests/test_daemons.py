@@ -37,6 +37,11 @@ def test_settings_are_read_and_not_for_everyone(name, unit, port, user):
     host.run_expect([0], f"sha256sum --check --status /run/aurora-cluster/{unit}.service.sha256")
 
 
+def test_the_proxy_serves_the_scheduler_and_debians_nginx_does_not_run():
+    assert CLUSTER.get("aurora-scheduler", 8443, "/vars.json")["framework_registered"] == 1
+    assert CLUSTER.machine("aurora-scheduler").run("systemctl is-enabled nginx").stdout.strip() == "masked"
+
+
 def test_zookeeper_logs_to_the_journal():
     said = CLUSTER.machine("zookeeper1").check_output("journalctl --unit=zookeeper --output=cat")
     assert "Failed to load class" not in said

@@ -19,6 +19,7 @@ QUIET = [
     "--disable-gpu",
     "--disable-quic",
     "--no-first-run",
+    "--ignore-certificate-errors",
     "--disable-background-networking",
     "--disable-component-update",
     "--disable-sync",
@@ -31,6 +32,7 @@ def page(tmp_path):
     rules = ",".join(f"MAP {name} {address}" for name, address in CLUSTER.addresses.items())
 
     def open_page(url: str) -> str:
+        password = (CLUSTER.state / "secrets/operator").read_text().strip()
         return subprocess.run(
             [
                 "chromium",
@@ -39,7 +41,7 @@ def page(tmp_path):
                 f"--host-resolver-rules={rules}",
                 "--virtual-time-budget=8000",
                 "--dump-dom",
-                url,
+                url.replace("https://", f"https://operator:{password}@"),
             ],
             check=True,
             capture_output=True,
@@ -51,7 +53,7 @@ def page(tmp_path):
 
 
 def test_the_masters_page_shows_agents_and_the_job(page):
-    document = page("http://mesos-master:5050/")
+    document = page(f"https://{CLUSTER.addresses['mesos-master']}:5050/")
     for agent in ("mesos-slave1", "mesos-slave2"):
         assert CLUSTER.addresses[agent] in document
     assert "www-data/prod/hello" in document
@@ -59,8 +61,8 @@ def test_the_masters_page_shows_agents_and_the_job(page):
 
 
 def test_the_schedulers_pages_lead_to_the_task(page):
-    assert "www-data" in page("http://aurora-scheduler:8081/scheduler")
-    document = page("http://aurora-scheduler:8081/scheduler/www-data/prod/hello")
+    assert "www-data" in page("https://aurora-scheduler:8443/scheduler")
+    document = page("https://aurora-scheduler:8443/scheduler/www-data/prod/hello")
     assert "RUNNING" in document
     assert ":1338/task/www-data-prod-hello-0-" in document
 
@@ -74,7 +76,7 @@ def test_the_observers_page_shows_the_task_of_its_agent(page):
     shown = {
         CLUSTER.addresses[agent]
         for agent in ("mesos-slave1", "mesos-slave2")
-        if task["taskId"] in page(f"http://{agent}:1338/")
+        if task["taskId"] in page(f"https://{agent}:1338/")
     }
     assert shown == {task["slaveHost"]}
 
@@ -87,17 +89,16 @@ def test_the_status_is_told_in_the_terminal_and_on_one_page(page, tmp_path):
     rows = re.findall(r"^(\S+)  +([\d.]+)  +(\S+)  +\S.*$", run.said, re.MULTILINE)
     assert sorted(rows) == sorted((name, address, "running") for name, address in CLUSTER.addresses.items()), run.said
     interfaces = {
-        f"http://{CLUSTER.addresses[name]}:{path}"
+        f"https://{CLUSTER.addresses[name]}:{path}"
         for name, path in (
             ("mesos-master", "5050/"),
-            ("aurora-scheduler", "8081/scheduler"),
+            ("aurora-scheduler", "8443/scheduler"),
             ("mesos-slave1", "1338/"),
             ("mesos-slave2", "1338/"),
-            ("devtools1", "8190/routes"),
         )
-    }
+    } | {f"http://{CLUSTER.addresses['devtools1']}:8190/routes"}
     address = f"http://{CLUSTER.addresses['devtools1']}/"
-    assert set(re.findall(r"http://\S+", run.said)) == {*interfaces, address}
+    assert set(re.findall(r"https?://\S+", run.said)) == {*interfaces, address}
     assert re.search(rf"^\*  +{address}  +www-data/prod/hello_web  +2: ", run.said, re.MULTILINE), run.said
     assert re.search(r"^mesos_master  +1\.11\.0-7  +mesos-master  +-$", run.said, re.MULTILINE), run.said
     assert re.search(r"^Tasks  +3 running$", run.said, re.MULTILINE), run.said

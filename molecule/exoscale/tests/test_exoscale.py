@@ -56,7 +56,7 @@ def test_exoscale_has_what_was_asked_for(cloud):
 def test_the_security_group_is_closed_to_the_world(cloud):
     (group,) = [row for row in cloud.list_security_groups()["security-groups"] if row["name"] != "default"]
     outside = {(rule["start-port"], rule["end-port"], rule["network"]) for rule in group["rules"] if "network" in rule}
-    assert outside == {(port, port, "10.0.0.0/8") for port in (22, 5050, 5051, 8081, 1338)}
+    assert outside == {(port, port, "10.0.0.0/8") for port in (22, 5050, 5051, 8081, 8443, 1338)}
     inside = {(rule["protocol"], rule["security-group"]["id"]) for rule in group["rules"] if "network" not in rule}
     assert inside == {(protocol, group["id"]) for protocol in ("tcp", "udp", "icmp")}
 

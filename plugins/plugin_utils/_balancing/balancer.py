@@ -25,6 +25,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.routes i
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import setting
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.offered import bare, task_ports
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import InvalidValueError, read
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import TLS_PORT, may_have_proxy
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.shared import compute_once
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import get_loader
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security import certificates as security_certificates
@@ -198,6 +199,7 @@ def _describe_ports(hostvars: Any, groups: Groups) -> dict[str, Any]:
         for name, card in COMPONENTS.items()
         for host in groups.get(name) or []
         for variable in (*card.ports, *card.on_all_machines)
+        if variable != TLS_PORT or may_have_proxy(hostvars[host])
     }
     return {
         "ports": [list(part) for part in ranges],

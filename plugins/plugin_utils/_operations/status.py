@@ -29,6 +29,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.summary
     interfaces,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.deployed_secrets import describe_other_secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.held_back import warn_of_held_back
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import cluster_plan
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import SAME, read_rows
@@ -137,6 +138,8 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str] | None
     findings = compare_machines(hostvars, groups, plan, secure_it or other_secrets)
     judged = verdict.judge_daemons(groups, hostvars, looks, state, stopped, plan, findings, unsecured, backup)
     warnings = list_warnings(groups, looks, state, routes, empty_routes) + verdict.warn_of_proxies(hostvars, groups)
+    held_back = warn_of_held_back(hostvars[hosts[0]]) if hosts else []
+    warnings += held_back
     said = verdict.write_first_lines(name, state, judged) + warnings
     if timer and timer.problem:
         said.append(f"The scheduled backup has a problem: {timer.problem}")
@@ -152,7 +155,7 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str] | None
     objections = [] if judged.problems else findings.preflight.lines()
     notes = [f"aurora.cluster.site would refuse {line}" for line in objections] + findings.notes
     facts += [("Note", note) for note in verdict.shorten(notes)]
-    if not (judged.problems or objections or other_secrets or changes):
+    if not (judged.problems or objections or other_secrets or held_back or changes):
         facts.append(("Plan", "aurora.cluster.site would make no changes"))
     pages = interfaces(groups, hostvars)
     return {

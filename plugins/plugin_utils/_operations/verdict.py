@@ -5,12 +5,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.module_utils._look.proxy import PROXY
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import LEVEL, get_level
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import causes, remedies
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import (
     Looks,
@@ -53,11 +54,13 @@ def half_secured(groups: Mapping, hostvars: Mapping) -> tuple[str, str]:
     hosts = groups.get("aurora_cluster", [])
     settings = [find_look(hostvars[host], component).get("settings") for host in hosts for component in COMPONENTS]
     marks = [secure.read(found.get("security", "")) for found in settings if found is not None]
-    wanted = str(hostvars[hosts[0]].get("aurora_cluster_security", "none")) if hosts else "none"
+    wanted = str(get_level(hostvars[hosts[0]])) if hosts else "none"
     there = [mark for mark in marks if (mark.level, mark.step) == (wanted, None)]
     if wanted not in secure.LEVELS or len(there) == len(marks):
         return "", ""
     highest = max((mark.level for mark in marks), key=secure.LEVELS.index)
+    if highest == "none" and LEVEL not in hostvars[hosts[0]]:  # nobody has asked for a level yet
+        return "", ""
     if secure.LEVELS.index(highest) > secure.LEVELS.index(wanted):
         return (
             f"the cluster is secured ({highest}), but the inventory sets aurora_cluster_security: {wanted}",
@@ -92,6 +95,9 @@ def judge_daemons(
     commands = found.commands + ([Step("Load the rules of the firewall.", "firewall")] if open_ports else [])
     if unsecured:  # secure takes the place of site
         commands = [step for step in commands if step.playbook != "site"]
+    first: Mapping = next((hostvars[host] for host in groups.get("aurora_cluster", [])), {})
+    if LEVEL not in first and get_level(first) == "none":  # site would stop, and a repair is no time to choose
+        commands = [replace(step, variables={LEVEL: "none"}) if step.playbook == "site" else step for step in commands]
     refusals = shorten(remedies.quote_refusals(found.faults, findings, commands)) if problems else []
     advice = [*found.outside, *refusals, *map(str, commands)]
     silent = [fault for fault in found.faults if fault.kind == Kind.SILENT]

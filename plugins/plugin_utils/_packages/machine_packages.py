@@ -10,6 +10,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups i
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain_groups, plain_hosts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import effective_value, load_roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import may_have_proxy
 from ansible_collections.aurora.cluster.plugins.plugin_utils._packages.scheduler_kind import (
     JAVA_PACKAGES,
     has_upstream_scheduler,
@@ -41,7 +42,8 @@ def packages_of(variables, defaults, prefix):
     def effective(name):
         return effective_value(variables, defaults, f"{prefix}_{name}")
 
-    proxy = ["nginx"] if prefix == "aurora_scheduler" and int(effective("tls_port") or 0) else []
+    has_proxy = prefix == "aurora_scheduler" and may_have_proxy(variables) and int(effective("tls_port") or 0)
+    proxy = ["nginx"] if has_proxy else []
     if released(variables, prefix):  # its package is there already (playbooks/plays/download_scheduler.yml)
         return [*JAVA_PACKAGES, *proxy, *(effective("package_dependencies") or [])]
     own = [f"{effective('package_name')}={effective('package_version')}"]

@@ -17,11 +17,14 @@ from typing import Any
 from ansible import constants
 from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES
+from ansible_collections.aurora.cluster.plugins.module_utils._look.lacking import SECURITY
 from ansible_collections.aurora.cluster.plugins.module_utils._look.secret_marks import FORMER, find_issuer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.balancer import AUTHORITY, CERTIFICATES
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.core_version import core_problem
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import get_level
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure, team_passwords
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.held_back import describe_choice
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import warn
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security import vault
@@ -75,6 +78,12 @@ class Witnesses:
     def get_answer(self, host: str) -> Mapping[str, Any]:
         answer = self.asked.get(host) or self.hostvars[host].get("_common_machine") or {}
         return answer.get("deployed_with") or {}
+
+    def runs_open(self, only_for: str) -> bool:
+        """Return whether daemons are deployed without passwords. A secured ensemble outweighs a machine that has come from elsewhere."""
+        hosts = [only_for, *self.list_candidates()] if only_for else self.list_members((*ENSEMBLES, *AGENTS))
+        answers = (self.asked.get(host) or self.hostvars[host].get("_common_machine") or {} for host in hosts)
+        return not self.find_marks(ENSEMBLES) and any(SECURITY in (answer.get("lacking") or []) for answer in answers)
 
     def list_holders(self) -> list[str]:
         """Return the machines that are known to have secrets."""
@@ -204,6 +213,8 @@ def compare_secrets(
     only_for: the task's machine, if each machine runs the check. Then only this machine and the witnesses are compared.
     """
     known, store = Witnesses(hostvars, groups, asked), Secrets(source["directory"], source["given"])
+    if source.get("is_undecided") and source["level"] != "none" and known.runs_open(only_for):
+        return describe_choice()
     try:
         if source["replacing"]:
             # This reads all machines, so only the checks that run once do it: in preflight, and before the lock.
@@ -254,7 +265,7 @@ def compare_teams(
 def _read_source(variables: Mapping[str, Any]) -> dict[str, Any]:
     named = variables.get("aurora_cluster_secrets_directory")
     return {
-        "level": variables.get("aurora_cluster_security", "none"),
+        "level": get_level(variables),
         "directory": find_directory(named, variables.get("inventory_dir")),
         "is_named": bool(named),
         "given": variables.get("aurora_cluster_secrets"),
@@ -266,6 +277,16 @@ def describe_other_secrets(hostvars: Any, groups: Groups, host: str) -> str:
     """Return why site would be refused for its secrets with the variables of this host, or ""."""
     source = _read_source(hostvars[host])
     return compare_secrets(hostvars, groups, source) or compare_teams(hostvars, groups, source, WITH_TEAMS)
+
+
+def advise_keeping(hostvars: Any, groups: Groups, host: str) -> str:
+    """The filter _advise_keeping: return the advice after the run that has first deployed secrets, whichever run generated them."""
+    source, known = _read_source(hostvars[host]), Witnesses(hostvars, groups)
+    members = known.list_candidates()
+    is_first = members and all(known.get_answer(member).get("has_secrets") is False for member in members)
+    if source["level"] == "none" or not is_first:
+        return ""
+    return f"Keep a copy of {os.path.expanduser(source['directory'])}, because later runs need these secrets."
 
 
 def describe_login(hostvars: Any, host: str) -> str:

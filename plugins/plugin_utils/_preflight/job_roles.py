@@ -13,6 +13,7 @@ from typing import Any
 from ansible_collections.aurora.cluster.plugins.module_utils._job_roles import DIRECTORY, split_directory
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import InvalidValueError, read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import effective_value
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import get_level
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import did_you_mean
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 
@@ -119,6 +120,6 @@ def check_job_roles(
         )
         if private and (method != "package" or "embedded" not in str(version)):
             warnings.add(f"only this collection's executor and observer use the secrets and logins of {ROLES}", host)
-    if (private or logins) and first.get("aurora_cluster_security", "none") == "none":
+    if (private or logins) and get_level(first) == "none":
         unused = f"{LOGINS} has no effect, and " if logins else ""
         warnings.add(f"{unused}anybody can run a job in any role and read its secrets: set aurora_cluster_security")

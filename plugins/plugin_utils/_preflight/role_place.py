@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, DAEMONS, ENSEMBLES, SERVICES
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import TOP_GROUP, cluster_hosts
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import explain_unnamed_level
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.names import check_resolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 
@@ -38,11 +39,11 @@ def _show_group_lines(role: str, groups: Groups, hosts: list[str]) -> str:
 
 
 def check_group(role: str, variables: Variables) -> list[str]:
-    """Return an error if the role would give a wrong result, because this host is outside its group."""
+    """Return an error if the role would give a wrong result, because this host is outside its group, or the group outside the cluster."""
     groups = variables["groups"]
     members = groups.get(role, [])
     if variables["inventory_hostname"] in members or _works_outside_group(role, variables):
-        return []
+        return list(filter(None, [explain_unnamed_level(role, groups, variables)]))
     outside = [host for host in variables["ansible_play_hosts_all"] if host not in members]
     error = f"not in the group {role}, from which the role takes its members. "
     if members and role in ENSEMBLES:

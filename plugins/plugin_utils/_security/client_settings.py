@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import Groups, Hostvars, setting
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import default
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import get_level, may_have_proxy
 
 
 def _read_port(hostvars: Hostvars, variable: str, host: str) -> int:
@@ -14,7 +15,7 @@ def _read_port(hostvars: Hostvars, variable: str, host: str) -> int:
 
 def _locate_scheduler(hostvars: Hostvars, host: str) -> str:
     # A machine's certificate has its name in the inventory, but not another name that a daemon announces.
-    if port := _read_port(hostvars, "aurora_scheduler_tls_port", host):
+    if may_have_proxy(hostvars[host]) and (port := _read_port(hostvars, "aurora_scheduler_tls_port", host)):
         return f"https://{host}:{port}"
     name = hostvars[host].get("aurora_scheduler_hostname") or host
     return f"http://{name}:{_read_port(hostvars, 'aurora_scheduler_http_port', host)}"
@@ -43,7 +44,7 @@ def describe_servers(hostvars: Hostvars, groups: Groups, ca_file: str, zookeeper
     schedulers = sorted(groups.get("aurora_scheduler", []))
     if not schedulers:
         return {}
-    tls = hostvars[schedulers[0]].get("aurora_cluster_security") == "tls"
+    tls = get_level(hostvars[schedulers[0]]) == "tls"
     urls = [_locate_scheduler(hostvars, host) for host in schedulers]
     # ZooKeeper names the leader's port without TLS.
     encrypted = [url for url in urls if url.startswith("https:")]

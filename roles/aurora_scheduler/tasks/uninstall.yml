@@ -16,4 +16,4 @@
   ansible.builtin.systemd_service:
     name: nginx.service
     masked: false
-  when: aurora_scheduler_tls_port | int > 0 and ansible_facts['aurora_cluster_aurora_scheduler'].ownership.deployed
+  when: __aurora_scheduler_has_proxy and ansible_facts['aurora_cluster_aurora_scheduler'].ownership.deployed

@@ -34,11 +34,11 @@ __firewall_teams: "{{ 'firewall_team_cidrs' | aurora.cluster._read }}"
 __firewall_team_ports: "{{ __firewall_client_ports | aurora.cluster._wanted | map(attribute='port') | map('int') | select
   if __firewall_security == 'tls' else [] }}"
 __firewall_client_ports:
-  - port: "{{ aurora_scheduler_tls_port | default(0) }}"
+  - port: "{{ hostvars | aurora.cluster.setting(groups, 'aurora_scheduler_tls_port', inventory_hostname) }}"
     when: "{{ 'aurora_scheduler' in group_names }}"
   - port: "{{ hostvars | aurora.cluster.setting(groups, 'mesos_slave_observer_port', inventory_hostname) }}"
     when: "{{ 'mesos_slave' in group_names }}"
-__firewall_security: "{{ aurora_cluster_security | default('none') }}"
+__firewall_security: "{{ aurora_cluster_security | default('') | aurora.cluster._level }}"
 # Who reaches a scheduler can end it without a login. So a secured one is not public with a range of ports, but only where its port is named.
 __firewall_closed: "{{ [__firewall_scheduler_port] | difference(__firewall_public | map('string'))
   if __firewall_security != 'none' and 'aurora_scheduler' in group_names else [] }}"

@@ -36,7 +36,7 @@ instances_cloudstack_key_pair: aurora-cluster-{{ instances_cloudstack_cluster }}
 instances_cloudstack_security_group: aurora-cluster-{{ instances_cloudstack_cluster }}
 instances_cloudstack_admin_cidrs: []
 # ssh, Mesos master and agent, Aurora's scheduler and observer.
-instances_cloudstack_admin_ports: ["22", "5050", "5051", "8081", "1338"]
+instances_cloudstack_admin_ports: ["22", "5050", "5051", "8081", "8443", "1338"]
 instances_cloudstack_team_cidrs: []
 # Aurora's scheduler with TLS, and the observer.
 instances_cloudstack_team_ports: ["8443", "1338"]

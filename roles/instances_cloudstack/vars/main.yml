@@ -55,7 +55,7 @@ __instances_cloudstack_kind: >-
 __instances_cloudstack_asked:
   admin_cidrs: "{{ 'instances_cloudstack_admin_cidrs' | aurora.cluster._read | length > 0 }}"
   admin_ports: >-
-    {{ 'instances_cloudstack_admin_ports' | aurora.cluster._read | map('string') | difference(['22', '5050', '5051', '8081', '1338']) | length > 0 }}
+    {{ 'instances_cloudstack_admin_ports' | aurora.cluster._read | map('string') | difference(['22', '5050', '5051', '8081', '8443', '1338']) | length > 0 }}
   team_cidrs: "{{ 'instances_cloudstack_team_cidrs' | aurora.cluster._read | length > 0 }}"
   public_ports: "{{ 'instances_cloudstack_public_ports' | aurora.cluster._read | length > 0 }}"
   peer_cidrs: "{{ 'instances_cloudstack_peer_cidrs' | aurora.cluster._read | length > 0 }}"

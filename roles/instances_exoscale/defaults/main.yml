@@ -37,7 +37,7 @@ instances_exoscale_key_pair: aurora-cluster-{{ instances_exoscale_cluster }}
 instances_exoscale_security_group: aurora-cluster-{{ instances_exoscale_cluster }}
 instances_exoscale_admin_cidrs: []
 # ssh, Mesos master and agent, Aurora's scheduler and observer.
-instances_exoscale_admin_ports: ["22", "5050", "5051", "8081", "1338"]
+instances_exoscale_admin_ports: ["22", "5050", "5051", "8081", "8443", "1338"]
 instances_exoscale_team_cidrs: []
 # Aurora's scheduler with TLS, and the observer.
 instances_exoscale_team_ports: ["8443", "1338"]

@@ -151,7 +151,7 @@ def test_rules_that_nftables_service_clears_are_loaded_again_unless_they_were_st
 
 @pytest.mark.parametrize(("port", "proxy"), [(0, False), ("0", False), (8443, True), ("8443", True)])
 def test_a_port_may_be_text_as_the_command_line_gives_it(port, proxy):
-    given = {"aurora_cluster_security": "tls", "aurora_scheduler_tls_port": port}
+    given = {"_common_tls": True, "_common_held_back": [], "aurora_scheduler_tls_port": port}
     assert value("aurora_scheduler", "__aurora_scheduler_has_proxy", **given) == proxy
 
 

@@ -1,5 +1,6 @@
 ---
 aurora_cluster_provider: cloudstack
+aurora_cluster_security: none
 instances_cloudstack_cluster: mol-cloudstack
 instances_cloudstack_endpoint: http://{{ double_address }}:8080/client/api
 instances_cloudstack_key: alice-key

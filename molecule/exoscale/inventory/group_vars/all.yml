@@ -1,5 +1,6 @@
 ---
 aurora_cluster_provider: exoscale
+aurora_cluster_security: none
 instances_exoscale_cluster: mol-exoscale
 instances_exoscale_endpoint: http://{{ double_address }}:8080/ch-gva-2/v2
 instances_exoscale_key: alice-key

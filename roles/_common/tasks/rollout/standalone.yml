@@ -1,11 +1,16 @@
 ---
 # A component's role in a user's play: check, gather facts and plan, as site.yml does before it applies the role.
 # Roles include this file by its path. Each further level of roles would hide variables of the user's outer roles.
+- name: Forget what an earlier playbook of this command has held back
+  ansible.builtin.set_fact:
+    _common_holds: []
+  when: _common_holds is defined
+
 - name: Check the controller's secrets
   ansible.builtin.include_role:
     name: aurora.cluster._common
     tasks_from: security/check_secrets
-  when: _common_witnesses is undefined
+  when: _common_witnesses is undefined or _common_holds is defined
 
 - name: Check the teams' passwords
   ansible.builtin.include_role:

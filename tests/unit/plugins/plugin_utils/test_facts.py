@@ -33,7 +33,7 @@ def use_external_zookeeper(value):
     def change(groups):
         del groups["zookeeper"]
         for group in groups.values():
-            group["vars"] = {"aurora_cluster_zookeeper": value, "servers": EXTERNAL}
+            group["vars"] = {"aurora_cluster_zookeeper": value, "servers": EXTERNAL, "aurora_cluster_security": "none"}
 
     return change
 

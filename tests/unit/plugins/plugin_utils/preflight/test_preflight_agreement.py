@@ -189,7 +189,7 @@ def test_a_cluster_of_which_a_part_is_secured():
     del hosts["mesos-slave2"]["aurora_cluster_security"]
     (line,) = problems_of(hosts, groups)
     assert "members disagree on aurora_cluster_security" in line
-    assert "mesos-slave2: none" in line
+    assert "mesos-slave2: tls" in line
 
 
 @pytest.mark.parametrize("password", ["it's", 'a"b', "a b", "a$b", "a%b", "a:b", "a@b", "pä", "=a", ""])
@@ -338,7 +338,7 @@ def test_a_network_that_is_none():
 def test_teams_need_a_valid_network_and_a_port_with_tls():
     hosts, groups = cluster()
     for host in hosts:
-        hosts[host]["firewall_team_cidrs"] = "192.0.2.0/24, office"
+        hosts[host].update(firewall_team_cidrs="192.0.2.0/24, office", aurora_scheduler_tls_port=0)
     said = "\n".join(problems_of(hosts, groups))
     assert "firewall_team_cidrs: 'office' does not appear to be" in said
     assert "firewall_team_cidrs opens only the scheduler's port with TLS: set aurora_scheduler_tls_port" in said
@@ -497,6 +497,9 @@ def test_a_password_of_a_secured_cluster_is_not_on_a_command_line(security, refu
 def test_tls_in_front_of_aurora_needs_certificates():
     hosts, groups = cluster()
     scheduler = groups["aurora_scheduler"][0]
+    for host in hosts:
+        hosts[host]["aurora_cluster_security"] = "authentication"
+    assert problems_of(hosts, groups) == []
     hosts[scheduler]["aurora_scheduler_tls_port"] = 8443
     (line,) = problems_of(hosts, groups)
     assert line.startswith(f"host {scheduler}: aurora_scheduler_tls_port requires a certificate")

@@ -57,7 +57,7 @@ def test_child_groups_and_other_names_get_no_warning(check_beside):
 def test_the_group_of_an_external_zookeeper_gets_no_warning(check_beside):
     def use_theirs(cluster):
         del cluster["children"]["zookeeper"]
-        cluster.setdefault("vars", {})["aurora_cluster_zookeeper"] = "work0:2181"
+        cluster.setdefault("vars", {}).update(aurora_cluster_zookeeper="work0:2181", aurora_cluster_security="none")
 
     assert check_beside({"zookeepers": WORKERS}, use_theirs) == []
 

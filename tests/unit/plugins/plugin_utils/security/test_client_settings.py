@@ -11,8 +11,9 @@ def describe(shared, zookeeper=True, **own):
 
 
 def test_a_plain_cluster_needs_nothing_but_zookeeper():
-    assert describe({}) == {}
-    assert describe({}, zookeeper=False, a={"aurora_scheduler_hostname": "first"}) == {
+    plain = {"aurora_cluster_security": "none"}
+    assert describe(plain) == {}
+    assert describe(plain, zookeeper=False, a={"aurora_scheduler_hostname": "first"}) == {
         "scheduler_uris": ["http://first:8081", "http://b:8081"]
     }
 
@@ -30,5 +31,5 @@ def test_with_tls_the_addresses_have_the_names_of_the_certificates():
 
 
 def test_a_scheduler_without_tls_is_left_out_beside_one_with_tls():
-    found = describe({"aurora_cluster_security": "tls"}, zookeeper=False, b={"aurora_scheduler_tls_port": 8443})
+    found = describe({"aurora_cluster_security": "tls"}, zookeeper=False, a={"aurora_scheduler_tls_port": 0})
     assert found["scheduler_uris"] == ["https://b:8443"]

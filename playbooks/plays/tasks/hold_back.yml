@@ -1,0 +1,41 @@
+---
+# plugins/plugin_utils/_plan/held_back.py decides. The machines are asked, and get the fact, whatever --limit says.
+- name: Find what this run holds back
+  run_once: true
+  vars:
+    __holds_level: "{{ not _run_deploys | default(false) }}"
+    __selected: "{{ _run_brings | default([]) | aurora.cluster._team_writers(ansible_run_tags, ansible_skip_tags) }}"
+    __has_scheduler: "{{ groups['aurora_scheduler'] | default([]) | intersect(ansible_play_hosts_all) | length > 0 }}"
+    __deployed: "{{ __selected if __has_scheduler else __selected | difference(['aurora_scheduler']) }}"
+    __witnesses: "{{ groups | aurora.cluster._lacking_witnesses(aurora_cluster_security | default(''), __deployed, __holds_level) }}"
+  block:
+    - name: Ask the first deployed member of an ensemble
+      aurora.cluster.machine_info:
+      loop: "{{ __witnesses.aurora_scheduler }}"
+      loop_control: {loop_var: __witness, break_when: "__aurora_cluster_member.lacking | default(none) is not none"}
+      register: __aurora_cluster_member
+      <<: &asking
+        delegate_to: "{{ __witness }}"
+        delegate_facts: true
+        become: true
+        timeout: "{{ _run_timeout | default(lookup('ansible.builtin.config', 'TASK_TIMEOUT')) }}"
+        ignore_errors: true # the playbook reports a broken machine itself
+        ignore_unreachable: true
+
+    - name: Ask the first deployed agent
+      aurora.cluster.machine_info:
+      loop: "{{ __witnesses.mesos_slave }}"
+      loop_control: {loop_var: __witness, break_when: "__aurora_cluster_agent.lacking | default(none) is not none"}
+      register: __aurora_cluster_agent
+      <<: *asking
+
+    - name: Record what this run holds back
+      ansible.builtin.set_fact:
+        _common_holds: "{{ __held }}"
+      delegate_to: "{{ __machine }}"
+      delegate_facts: true
+      loop: "{{ groups['aurora_cluster'] if __held != _common_holds | default([]) else [] }}"
+      loop_control: {loop_var: __machine}
+      vars:
+        __results: "{{ __aurora_cluster_member.results | default([]) + __aurora_cluster_agent.results | default([]) }}"
+        __held: "{{ __results | aurora.cluster._held_back(hostvars, __deployed, __holds_level) }}"

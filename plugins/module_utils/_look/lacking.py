@@ -1,0 +1,32 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Tell which of today's protections the deployed daemons of this machine lack."""
+
+from __future__ import annotations
+
+import os
+
+from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import CREDENTIALS
+from ansible_collections.aurora.cluster.plugins.module_utils._look.secret_marks import SETTINGS
+from ansible_collections.aurora.cluster.plugins.module_utils._ownership import read_text
+
+SECURITY, PROXY, READING, OBSERVER_LOGIN = "security", "proxy", "reading", "observer_login"
+PROXY_SETTINGS = "/etc/default/aurora-proxy-cluster"
+OBSERVER_SETTINGS = "/etc/default/thermos-cluster"
+
+
+def list_lacking() -> list[str] | None:
+    """Return None if the machine has no member of an ensemble and no agent."""
+    settings = {component: text for component, path in SETTINGS.items() if (text := read_text(path))}
+    if not settings:
+        return None
+    if not os.path.exists(CREDENTIALS) and not any("\n# Security: " in text for text in settings.values()):
+        return [SECURITY]
+    lacking = []
+    scheduler, observer = settings.get("aurora_scheduler"), read_text(OBSERVER_SETTINGS)
+    # Since 2.0, each secured scheduler has this setting. If such a scheduler lacks its proxy, that is a fault or a choice.
+    if scheduler and "\nAURORA_READING=" not in scheduler:
+        lacking += [READING] if os.path.exists(PROXY_SETTINGS) else [READING, PROXY]
+    if observer and "\nOBSERVER_LOCAL_LOGIN=" not in observer:
+        lacking.append(OBSERVER_LOGIN)
+    return lacking

@@ -1,0 +1,67 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a playbook holds back from a running cluster, and which inventories must name their level."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import (
+    HELD_BACK,
+    LEVEL,
+    explain_unnamed_level,
+    get_level,
+)
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.held_back import choose_witnesses, list_held_back
+
+GROUPS = {"zookeeper": ["z"], "mesos_master": ["m"], "aurora_scheduler": ["s"], "mesos_slave": [*"abcd"]}
+BOTH = ["mesos_slave", "aurora_scheduler"]
+
+
+def hold(lacking, variables=None, deployed=(), holds_level=True):
+    results = [{"__witness": "dead", "problem": {}}, {"__witness": "new", "lacking": None}]
+    results += [{"__witness": "s", "lacking": names} for names in lacking]
+    return list_held_back(results, {"s": variables or {}}, deployed, holds_level)
+
+
+def test_a_written_level_outweighs_the_running_cluster():
+    assert get_level({}) == "tls"
+    assert get_level({HELD_BACK: ["security"]}) == "none"
+    assert get_level({HELD_BACK: ["security"], LEVEL: "authentication"}) == "authentication"
+
+
+def test_site_asks_nobody_and_an_operation_only_a_few():
+    assert not any(choose_witnesses(GROUPS, "", BOTH, False).values())
+    assert not any(choose_witnesses(GROUPS, "none", [], True).values())
+    assert choose_witnesses(GROUPS, "", [], True) == {"aurora_scheduler": [*"smz"], "mesos_slave": [*"abc"]}
+
+
+def test_only_an_operation_on_a_cluster_without_a_level_keeps_it_open():
+    assert hold([["security"]]) == ["security"]
+    assert hold([["security"]], holds_level=False) == []
+    assert hold([["security"]], {LEVEL: "tls"}) == []
+    assert hold([[], ["security"]]) == []  # an agent from elsewhere
+    assert hold([]) == []
+
+
+@pytest.mark.parametrize(
+    ("variables", "deployed", "held"),
+    [
+        ({}, [], ["observer_login", "proxy", "reading"]),
+        ({}, ["mesos_slave"], ["proxy", "reading"]),
+        ({}, BOTH, []),
+        ({"aurora_scheduler_tls_port": 8443}, ["mesos_slave"], ["reading"]),
+        ({LEVEL: "authentication"}, ["mesos_slave"], ["reading"]),
+    ],
+)
+def test_a_protection_comes_only_with_its_component(variables, deployed, held):
+    assert hold([["reading", "proxy"], ["observer_login"]], variables, deployed) == held
+
+
+@pytest.mark.parametrize(
+    ("component", "variable"), [("mesos_slave", "mesos_slave_master"), ("mesos_master", "aurora_cluster_zookeeper")]
+)
+def test_an_inventory_that_joins_other_servers_must_name_its_level(component, variable):
+    groups, variables = {component: ["a"]}, {variable: "other:2181"}
+    assert f"{LEVEL} is not set" in explain_unnamed_level(component, groups, variables)
+    assert not explain_unnamed_level(component, groups, {**variables, LEVEL: "tls"})
+    assert not explain_unnamed_level(component, groups, {**variables, HELD_BACK: ["security"]})
+    assert not explain_unnamed_level(component, GROUPS, variables)
