@@ -64,7 +64,7 @@ remove_cgroups() {
 
 # In the container, as root.
 inside() {
-  local port
+  local port scheme
   export DEBIAN_FRONTEND=noninteractive
   if ! command -v socat >/dev/null; then
     echo "container: installing make and socat"
@@ -80,7 +80,8 @@ inside() {
     if ! grep -q ":$(printf %04X "$port") " /proc/net/tcp; then
       setsid socat "TCP-LISTEN:$port,fork,reuseaddr" "TCP:$machine:$target" </dev/null >/dev/null 2>&1 &
     fi
-    echo "  http://localhost:$port  port $target of $machine"
+    [ "$target" = 80 ] && scheme=http || scheme=https
+    echo "  $scheme://localhost:$port  port $target of $machine"
   done
 }
 
