@@ -2,7 +2,6 @@
 all:
   vars:
     aurora_cluster_provider: local
-    aurora_cluster_security: none
     instances_local_cluster: mol-roles
     instances_local_subnet: "{{ instances_local_cluster | aurora.cluster.local_subnet }}"
     instances_local_directory: /var/lib/aurora-cluster/{{ instances_local_cluster }}

@@ -21,9 +21,8 @@ def play(machines, user):
             text = text.replace(example, machines.addresses[name])
         (user.project / "part.yml").write_text(text)
         names = [f"aurora.cluster.{playbook}" for playbook in playbooks]
-        return Run.read(
-            status, user.run("ansible-playbook", "-i", "part.yml", "-i", "reach.yml", *names, status=status)
-        )
+        options = ["-i", "part.yml", "-i", "reach.yml", "-e", "aurora_cluster_security=none"]  # one level for all parts
+        return Run.read(status, user.run("ansible-playbook", *options, *names, status=status))
 
     return run
 
