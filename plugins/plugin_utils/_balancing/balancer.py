@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import datetime
 import os
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleError
@@ -117,10 +117,12 @@ def _read_dates(content: str) -> dict[str, int]:
     return {"expires": end, "lifetime": end - start}
 
 
-def balancer_certificates(hostvars: Any, groups: Groups, own_names: list[str], directory: str) -> list[dict[str, Any]]:
+def balancer_certificates(
+    hostvars: Any, groups: Groups, own_names: list[str], directory: str, aliases: Sequence[str] = ()
+) -> list[dict[str, Any]]:
     """The filter _balancer_certificates: return name, path, content and dates of each certificate of a balancer, the default certificate first.
 
-    own_names: the names and addresses of the machine, its inventory name first. directory: the cluster's secrets.
+    own_names: the names and addresses of the machine, its inventory name first. directory: the cluster's secrets. aliases: its other names.
     """
     machine = own_names[0]
     has_https = machine in groups.get(GROUP, []) and not is_local(hostvars[machine])
@@ -138,7 +140,7 @@ def balancer_certificates(hostvars: Any, groups: Groups, own_names: list[str], d
             names = [name for name in dict.fromkeys(issued + others * (ANY_HOST in issued)) if name != ANY_HOST]
             store = Secrets(directory, encrypt=read(hostvars[machine], vault.SETTING))
             store.review_vault()
-            certificate, key = store.certificate(f"{machine}.balancer", names)
+            certificate, key = store.certificate(f"{machine}.balancer", names, aliases if ANY_HOST in issued else ())
             if not certificate or not key:
                 raise ValueError(f"{directory} has no ca.key to sign a certificate: specify certificate files instead")
             contents.update(dict.fromkeys(issued, certificate + key))

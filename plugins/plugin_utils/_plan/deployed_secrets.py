@@ -25,6 +25,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader i
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import get_level
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure, team_passwords
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.held_back import describe_choice
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.secrets_owner import describe_other_owner
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import warn
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security import vault
@@ -84,6 +85,11 @@ class Witnesses:
         hosts = [only_for, *self.list_candidates()] if only_for else self.list_members((*ENSEMBLES, *AGENTS))
         answers = (self.asked.get(host) or self.hostvars[host].get("_common_machine") or {} for host in hosts)
         return not self.find_marks(ENSEMBLES) and any(SECURITY in (answer.get("lacking") or []) for answer in answers)
+
+    def is_without_secrets(self, only_for: str) -> bool:
+        """Tell whether there are witnesses, all have been asked, and none has a mark."""
+        asked = [host in self.asked or self.get_answer(host) for host in self.list_candidates()]
+        return bool(asked) and all(asked) and not self.choose_marks(only_for)
 
     def list_holders(self) -> list[str]:
         """Return the machines that are known to have secrets."""
@@ -216,6 +222,9 @@ def compare_secrets(
     if source.get("is_undecided") and source["level"] != "none" and known.runs_open(only_for):
         return describe_choice()
     try:
+        may_be_theirs = source["level"] != "none" and not source.get("is_named") and known.is_without_secrets(only_for)
+        if may_be_theirs and (problem := describe_other_owner(hostvars, groups, store)):
+            return problem
         if source["replacing"]:
             # This reads all machines, so only the checks that run once do it: in preflight, and before the lock.
             return "" if only_for else _compare_retired(store, known)

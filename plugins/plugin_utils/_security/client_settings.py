@@ -14,7 +14,7 @@ def _read_port(hostvars: Hostvars, variable: str, host: str) -> int:
 
 
 def _locate_scheduler(hostvars: Hostvars, host: str) -> str:
-    # A machine's certificate has its name in the inventory, but not another name that a daemon announces.
+    # Each certificate has the machine's name in the inventory. A user's own may lack the name that a daemon announces.
     if may_have_proxy(hostvars[host]) and (port := _read_port(hostvars, "aurora_scheduler_tls_port", host)):
         return f"https://{host}:{port}"
     name = hostvars[host].get("aurora_scheduler_hostname") or host

@@ -42,7 +42,7 @@ try:
 except ImportError:  # ansible-core depends on it; ansible-test imports plugins without it
     x509 = InvalidSignature = hashes = ec = rsa = ExtendedKeyUsageOID = NameOID = None
 
-# Each stands for one who proves to be somebody; docs/security.md tells who shows it to whom.
+# docs/security.md lists who logs in with each of them.
 PASSWORDS = (
     "operator",
     "agent",
@@ -52,7 +52,7 @@ PASSWORDS = (
     "zookeeper_mesos",
     "zookeeper_aurora",
 )
-# Each goes into files of several forms and into a URL, and these need no quotes in any of them. Shiro passes over = at the beginning.
+# Each goes into files of several forms and into a URL, and these need no quotes in any of them. Shiro ignores = at the beginning.
 PLAIN = re.compile(r"(?!=)[\w.~+=-]+", re.ASCII)
 PLAIN_IS = "ASCII letters, digits and . _ ~ + = - (no leading =)"
 PASSWORD_NAME = re.compile(r"[\w-]+", re.ASCII)  # of a file that the lookup aurora.cluster.password reads
@@ -199,8 +199,12 @@ class Secrets:
                     self._write(name, found)
         return found
 
+    def record_owner(self, inventory: str) -> None:
+        with self._locked():
+            write_file(self.path(vault.OWNER), f"{inventory}\n")
+
     def password(self, name: str, generate: Callable[[], str] = lambda: secrets.token_hex(16)) -> str:
-        """Return the password of that name; ValueError for one that a user gave and that cannot be used."""
+        """Return the password of that name; ValueError if a user's password cannot be used."""
         password = str(self.given.get(name) or self._kept(name, generate).strip())
         if not password:
             raise ValueError(f"{self.path(name)} is empty. Restore the file from your copy of the directory")
@@ -398,13 +402,13 @@ class Secrets:
         )
 
     def certificate_problem(self, host: str, names: list[str]) -> str:
-        """Say what is wrong with the certificates that a user has put here, of which none can be made anew."""
+        """Say what is wrong with the certificates that a user has put here, which cannot be generated again."""
         if host.lower() == "ca":
             return (
                 "reserves ca.crt for the CA certificate, which conflicts with this machine's name: rename the machine"
             )
         if self.data("ca.crt") is None:
-            # Those that a deleted authority of ours signed are made anew.
+            # The certificates of a deleted authority of ours are issued again.
             certificate = self.data(f"{host}.crt")
             strange = self.data("ca.key") is not None or (certificate is not None and not _made(certificate))
             return "contains certificates or a key, but the CA certificate ca.crt is missing" if strange else ""

@@ -19,6 +19,7 @@ SETTING = "aurora_cluster_secrets_encrypted"
 REMEDY = "pass the vault's password with --ask-vault-pass or --vault-password-file"
 # In .gitignore. It also records that new secrets must be encrypted, because git may track their files.
 HEADING = "# aurora.cluster: encrypted files and certificates"
+OWNER = ".inventory"  # the name of the inventory file to which the directory belongs
 # Both must match a whole file, so that no secret beside them gets into git.
 ENCRYPTED = re.compile(rb"\$ANSIBLE_VAULT;[^\n]*\n[0-9a-f\s]+")
 CERTIFICATES = re.compile(rb"(-----BEGIN CERTIFICATE-----[\w+/=\s]+-----END CERTIFICATE-----\s*)+")
@@ -84,7 +85,7 @@ def compose_rules(present: str, shared: Iterable[str]) -> str:
     lines = before.splitlines()
     if "*" not in lines:
         lines.insert(0, "*")
-    lines += [HEADING, "!/.gitignore"]
+    lines += [HEADING, "!/.gitignore", f"!/{OWNER}"]
     lines += ["!/" + re.sub(r"[\\*?\[ ]", r"\\\g<0>", name) for name in sorted(shared) if name.isprintable()]
     lines += [line for line in after.splitlines() if line and not line.startswith("!/")]
     return "\n".join(lines) + "\n"

@@ -22,7 +22,7 @@ def greet(authority: str, certificate: str, key: str, is_mutual: bool = True) ->
     """Have a client and a server with these texts begin to speak TLS; ssl.SSLError where one does not accept the other."""
     there, back = ssl.MemoryBIO(), ssl.MemoryBIO()
     ends = []
-    with tempfile.TemporaryDirectory() as directory:  # its owner's alone; OpenSSL reads keys from files only
+    with tempfile.TemporaryDirectory() as directory:  # only its owner can read it; OpenSSL reads keys from files only
         for name, text in {"authority": authority, "own": key + certificate}.items():
             with open(os.path.join(directory, name), "w", encoding="utf-8") as stream:
                 stream.write(text)

@@ -21,7 +21,7 @@
     creates: "{{ instances_local_directory }}/machines" # Ansible's ssh may have made the directory itself
   register: __instances_local_new
 
-# It tells the sample inventories that this set has secrets of its own, so it comes before the machines.
+# The sample inventories take machines without this directory for a set of an earlier release.
 - name: Create the secrets directory of a new set
   ansible.builtin.command:
     argv: [install, --directory, --mode=0700, "{{ instances_local_directory }}/secrets"]

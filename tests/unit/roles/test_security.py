@@ -175,7 +175,8 @@ def test_half_of_the_time_to_undo_may_be_text_too(seconds):
 def test_daemons_listen_at_an_address_also_where_names_are_in_dns(given, address):
     asked = {"names": {"zk1": ["10.0.0.7", "10.0.0.8"]}}
     assert value("_common", "_common_address", inventory_hostname="zk1", _common_machine=asked, **given) == address
-    assert address in value("_common", "_common_certified", inventory_hostname="zk1", _common_machine=asked, **given)
+    machine = {"inventory_hostname": "zk1", "_common_machine": asked, "hostvars": {"zk1": {}}, "group_names": []}
+    assert address in value("_common", "_common_certified.names", **machine, **given)
 
 
 LOGIN = "https://ann:s%40cret@apt.example.org/mesos/"

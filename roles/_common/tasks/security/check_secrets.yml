@@ -22,3 +22,10 @@
   when: __other_secrets | length > 0
   run_once: "{{ _common_check_once | default(false) }}"
   tags: [always]
+
+- name: Record to which inventory the secrets belong
+  ansible.builtin.set_fact:
+    _common_owner_recorded: "{{ hostvars | aurora.cluster._record_secrets_owner(groups, _common_secrets_source) }}"
+  when: _common_secured
+  run_once: "{{ _common_check_once | default(false) }}"
+  tags: [always]
