@@ -4,10 +4,14 @@
 import json
 import os
 import subprocess
+import sys
 import time
 from pathlib import Path
 
 from agent import AgentServer, assign, launch
+
+sys.path.append("/usr/share/aurora/bin/thermos_observer.pex")
+from aurora.observer.consumption import read_cgroup
 
 SLICE = Path("/sys/fs/cgroup/mesos.slice")
 
@@ -55,6 +59,20 @@ subprocess.run(["mount", "-t", "cgroup", "-o", "none,name=other", "none", OTHER]
 calm = Started("calm", "cat /proc/self/oom_score_adj /proc/self/cgroup; until [ -e enough ]; do sleep 1; done", 32)
 hog = Started("hog", "setsid sleep 600 & python3 -c 'b = bytearray(200 << 20)'; sleep 600", 64)
 hog_end = hog.end()
+# What `task top` shows: a full file cache does not count, and a tmpfs does, until the kernel kills.
+STEP = "touch {0}; until [ -e after-{0} ]; do sleep 1; done; "
+script = (
+    "head -c 120M /dev/zero >/var/tmp/cached; sync; cat /var/tmp/cached /var/tmp/cached >/dev/null; " + STEP.format(0)
+)
+script += "head -c 50M /dev/zero >/dev/shm/kept; " + STEP.format(1) + "head -c 50M /dev/zero >>/dev/shm/kept; sleep 600"
+grower, sizes = Started("grower", script, 64), []
+for step in range(2):
+    until((grower.run / f"sandbox/{step}").exists)
+    sizes.append(read_cgroup(grower.run, "grower", None))
+    print(sizes[-1], "memory.current:", (SLICE / "thermos-grower.scope/memory.current").read_text(), flush=True)
+    (grower.run / f"sandbox/after-{step}").touch()
+grower_end = grower.end()
+cached, kept = (figures["memory_bytes"] >> 20 for figures in sizes)
 # Processes: one that starts others until it is refused one.
 crowd = Started("crowd", "for n in {1..90}; do (exec sleep 600) & done; wait -n", 64, flags=["--max-threads=60"])
 crowd_end = crowd.end()
@@ -87,6 +105,11 @@ expected = {
         (hog_end[0], hog_end[1].partition(" Files in /tmp")[0]),
         ("TASK_FAILED", "The task used more than 64 MB of memory."),
     ),
+    "the memory shown": (
+        (cached < 32, 45 < kept - cached < 55, sizes[1]["memory_limit_bytes"] >> 20),
+        (True, True, 96),
+    ),
+    "beyond it": (grower_end[1].startswith("The task used more than 64 MB"), True),
     "crowd": (crowd_end[0], "TASK_FAILED"),
     "why": ("reached its limit of 60 threads" in crowd_end[1], True),
     "their neighbour": (calm_end, ("TASK_FINISHED", "Task finished.")),
