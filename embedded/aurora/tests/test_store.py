@@ -8,9 +8,12 @@ import time
 from pathlib import Path
 
 import pytest
+from ansible_collections.aurora.cluster.plugins.module_utils._look import znodes
+from ansible_collections.aurora.cluster.plugins.modules.security_report import check_stored_jobs
 from aurora.scheduler import flags
 from conftest import words
 from kazoo.exceptions import SessionExpiredError
+from kazoo.security import READ_ACL_UNSAFE, make_digest_acl
 from power_cut import mount_disk
 from test_scheduler import KEY, SERVICE, offer
 
@@ -253,10 +256,33 @@ def test_task_that_may_not_be_written_does_not_keep_others_from_it(zk, lead, aur
     assert f"{ROOT}/tasks/{closed} is out of date because ZooKeeper rejected the write" in caplog.text
 
 
-def test_what_everybody_could_change_is_taken_over(zk, zookeeper, lead, aurora):
+def test_jobs_stay_hidden_when_a_playbook_changes_the_password(zk, zookeeper, lead, aurora):
+    lead().create(SERVICE, 1)
+    owner = aurora.zookeeper.connect(zookeeper.zk, "aurora:former")
+    try:
+        with znodes.connect(zookeeper.zk) as stranger, znodes.connect(zookeeper.zk, ("aurora:former",)) as playbook:
+            assert "anyone can read the jobs" in check_stored_jobs(stranger, ["/absent", ROOT])[0]
+            aurora.store.Store(owner, ROOT)
+            owner.add_auth("digest", "aurora:new")
+            for node in list(znodes.open_nodes(playbook, ROOT, "aurora:new")):
+                playbook.close_node(node, "aurora:new")
+            assert "tasks" in stranger.children(ROOT)
+            assert check_stored_jobs(stranger, [ROOT]) == []
+        assert [entry.id.id for entry in owner.get_acls(f"{ROOT}/tasks")[0]] == [znodes.identity("aurora:new")]
+    finally:
+        owner.delete(ROOT, recursive=True)
+        owner.stop()
+
+
+@pytest.mark.parametrize("only_readable", [False, True])
+def test_what_everybody_could_change_is_taken_over(zk, zookeeper, lead, aurora, only_readable):
     first = lead()
     first.create(SERVICE, 2)
     (name, *_more) = first.store.tasks
+    if only_readable:  # as the playbook rotate of 1.5.0 left them
+        acl = [make_digest_acl("aurora", "hush", all=True), *READ_ACL_UNSAFE]
+        for path in (f"{ROOT}/tasks/{name}", f"{ROOT}/tasks", f"{ROOT}/framework", ROOT):
+            zk.set_acls(path, acl)
     owner = aurora.zookeeper.connect(zookeeper.zk, "aurora:hush")
     stranger = aurora.zookeeper.connect(zookeeper.zk, "aurora:guess")
     try:

@@ -11,8 +11,8 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import 
 LOADED = b"aurora_cluster_guard_loaded 1"
 TIMEOUT = 30
 WITHOUT_GUARD = (
-    "Without the guard, members of teams cannot create jobs or cron jobs there, a pruning that matches nothing deletes all tasks, "
-    "and the pages that stop the scheduler are open (docs/which-aurora.md)"
+    "Without the guard, anybody can read all jobs there, members of teams cannot create jobs or cron jobs, "
+    "a pruning that matches nothing deletes all tasks, and the pages that stop the scheduler are open (docs/which-aurora.md)"
 )
 
 
