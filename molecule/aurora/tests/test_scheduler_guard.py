@@ -129,6 +129,19 @@ def test_the_guard_holds_after_a_failover():
     check_guard()
 
 
+def test_reading_needs_a_login():
+    for name in NAMES:
+        pages = ("/", "/scheduler", "/state", "/structdump", "/cron", "/mname", "/threads", "/unknown", "/vars/")
+        assert {request(name, page)[0] for page in pages} == {401}
+        # A body that the sockets cannot hold.
+        assert {request(name, path, b" " * 20_000_000)[0] for path in ("/api", "/apibeta/getJobs")} == {401}
+        assert {request(name, page)[0] for page in ("/health", "/vars", "/vars.json")} == {200}
+    login = {"Authorization": "Basic " + base64.b64encode(f"{MEMBER}:password-of-{MEMBER}".encode()).decode()}
+    assert request(leader(), "/state", **login)[0] == 200
+    assert request(leader(), "/apibeta/getJobs", b"{}", **login)[0] == 200
+    assert request(leader(), "/apibeta/getJobs", b"{}", **login, Origin="https://example.org")[0] == 415
+
+
 def test_a_module_of_the_user_is_loaded_too():
     logged = CLUSTER.machine("one").check_output("journalctl -u aurora-scheduler -o cat -g interceptor_modules: -n 1")
     assert f"[class {OWN_MODULE}, class aurora.cluster.SchedulerGuard]" in logged
@@ -138,6 +151,7 @@ def test_the_audit_finds_the_guard_and_no_open_page(variables):
     said = audit(variables)
     assert all(f"{name}: aurora_scheduler on port 8081 has loaded the guard" in said for name in NAMES), said
     assert "can stop aurora_scheduler" not in said
+    assert "shows all jobs" not in said
 
 
 def test_a_scheduler_without_the_guard_warns_and_gives_members_no_more_rights(variables):
@@ -156,7 +170,7 @@ def test_a_scheduler_without_the_guard_warns_and_gives_members_no_more_rights(va
     assert "three: the Aurora scheduler runs without the guard" in said
     assert CLUSTER.play("playbooks/site.yml", variables=changed).changes == {}
     said = audit(changed)
-    assert "three: aurora_scheduler on port 8081 has not loaded the guard" in said
+    assert "three: aurora_scheduler on port 8081 has not loaded the guard" in said.partition("is not secure")[2]
     assert "one: aurora_scheduler on port 8081 has loaded the guard" in said
     assert request("one", "/logconfig")[0] == 200
 

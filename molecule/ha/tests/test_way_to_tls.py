@@ -65,7 +65,7 @@ def settled(wanted: dict[str, str]) -> None:
 
 def lets_in(name: str, port: int, password: str) -> bool:
     """Whether a daemon knows the operator by this password."""
-    # Of a scheduler everybody may ask, and only who logs in may change something, which this call is not complete enough for.
+    # This call is not complete enough to change anything.
     scheme, asked = ("http", "/apibeta/killTasks --json {}") if port == 8081 else ("https", "/state")
     status = THREE.machine("one").check_output(
         "curl --silent --cacert /etc/aurora-cluster/ca.crt --output /dev/null --write-out '%{http_code}'"

@@ -8,7 +8,7 @@ import json
 import subprocess
 
 import pytest
-from conftest import CLUSTER, ONE, SCHEDULERS, THREE, TWO, USER, ask
+from conftest import CLUSTER, ONE, OPERATOR, SCHEDULERS, THREE, TWO, USER, ask
 from leaders import wait_for
 
 RULES = "nft list table inet aurora_cluster"
@@ -16,7 +16,7 @@ RULES = "nft list table inet aurora_cluster"
 
 def test_aurora_answers_with_tls():
     """The leader does, and the others say who that is."""
-    assert sorted(ask(name, 8443, "/scheduler")[0] for name in SCHEDULERS) == [200, 307, 307]
+    assert sorted(ask(name, 8443, "/scheduler", OPERATOR)[0] for name in SCHEDULERS) == [200, 307, 307]
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ import urllib.error
 import urllib.request
 
 import pytest
-from conftest import AGENTS, CLUSTER, JOB, MASTERS, ONE, OPERATOR, TWO, agents, ask, leading_master, task
+from conftest import AGENTS, CLUSTER, JOB, MASTERS, ONE, OPERATOR, SCHEDULERS, TWO, agents, ask, leading_master, task
 
 # What Mesos asks nobody for a password: that it is alive, which version it is, who leads, and the machine's load.
 OPEN = {"/master/health", "/master/redirect", "/slave(1)/health", "/system/stats.json", "/version"}
@@ -101,6 +101,23 @@ def test_znodes_can_be_read_and_not_changed():
     tries = json.loads(CLUSTER.machine(ONE).check_output("/usr/bin/python3 -c %s", WALK))
     assert {"/mesos/log_replicas", "/aurora/scheduler"} <= set(tries)
     assert {node: done for node, done in tries.items() if any(done)} == {}
+
+
+@pytest.mark.parametrize("port", [8081, 8443])
+def test_no_scheduler_shows_a_stranger_its_jobs(port):
+    for name in SCHEDULERS:
+        assert {ask(name, port, path)[0] for path in ("/", "/scheduler", "/agents", "/pendingtasks")} == {401}
+        assert ask(name, port, "/apibeta/getJobs", body=b"{}", headers={"Content-Type": "application/json"})[0] == 401
+        assert (ask(name, port, "/health")[0], ask(name, port, "/vars.json")[0]) == (200, 200)
+
+
+def test_a_task_reads_no_other_job_on_its_own_machine():
+    running = task()
+    read = f"import urllib.request as r; r.urlopen('http://127.0.0.1:1338/task/{running['taskId']}')"
+    tried = CLUSTER.machine(running["slaveHost"]).run("cd /; runuser -u nobody -- /usr/bin/python3 -c %s", read)
+    assert "HTTP Error 401" in tried.stderr
+    tried = CLUSTER.machine(ONE).run(f"runuser -u nobody -- env HOME=/nonexistent aurora job status {JOB}")
+    assert "requires authentication" in tried.stderr
 
 
 def test_a_user_without_the_password_changes_no_job():

@@ -140,7 +140,7 @@ public class SchedulerGuard extends ServletModule {
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
         throws IOException, ServletException {
-      // There is none if the user has set -http_authentication_mechanism=NONE.
+      // Shiro is absent if the user has set -http_authentication_mechanism=NONE.
       Binding<GuiceShiroFilter> shiro = injector.getExistingBinding(Key.get(GuiceShiroFilter.class));
       if (shiro == null || OPEN.contains(request.getRequestURI())) {
         chain.doFilter(request, response);

@@ -1,0 +1,21 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The settings by which the scheduler and the observer ask readers for a login."""
+
+from __future__ import annotations
+
+import pytest
+from test_security import value
+
+
+@pytest.mark.parametrize(("given", "reading"), [(False, "closed"), ("no", "closed"), (True, "open"), ("yes", "open")])
+def test_one_variable_opens_reading(given, reading):
+    found = value("aurora_scheduler", "__aurora_scheduler_reading", aurora_scheduler_open_reading=given)
+    assert found == {"AURORA_READING": reading}
+
+
+@pytest.mark.parametrize(
+    ("options", "login"), [({}, "required"), ({"ip": "127.0.0.1"}, "required"), ({"ip": "0.0.0.0"}, "optional")]
+)
+def test_only_an_address_for_others_opens_the_observer(options, login):
+    found = value("mesos_slave", "__mesos_slave_observer_local", mesos_slave_observer_options=options)
+    assert found == {"OBSERVER_LOCAL_LOGIN": login}
