@@ -51,5 +51,14 @@
   gather_facts: false
   strategy: ansible.builtin.linear
   tasks:
+    - name: Name the directories that the backup leaves out
+      ansible.builtin.debug:
+        msg: "The backup leaves out the directories of job roles, so save them separately: {{ item.directories | join(', ') }}"
+      loop: "{{ __agent | aurora.cluster.agent_names(hostvars) | aurora.cluster._agent_directories(__agent, hostvars) }}"
+      loop_control: {label: directories}
+      vars:
+        __agent: "{{ (groups['mesos_slave'] | default([]))[:1] }}" # each agent gives the directories of all
+      run_once: true
+
     - name: Unlock the cluster
       ansible.builtin.import_tasks: plays/tasks/release_lock.yml

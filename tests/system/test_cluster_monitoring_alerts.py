@@ -18,7 +18,10 @@ GOOD, BAD = (
     f'haproxy_backend_http_responses_total{{machine="a", route="*", code="{code}"}}' for code in ("2xx", "5xx")
 )
 INSTANCES = 'haproxy_backend_active_servers{machine="a", route="*"}'
+JOB = '{machine="a", role="shop", aurora_job="shop/prod/dump"}'
 HEALTHY = {
+    f"aurora_cron_scheduled{JOB}": 1,
+    f"aurora_cron_last_run_failed{JOB}": "1x10 0x9",
     GOOD: "0+60x20",
     BAD: "0+20x20",
     'master_frameworks_active{machine="a"}': 2,
@@ -88,6 +91,7 @@ WRONG = {
     "AgentIsNotRegistered": {'slave_registered{machine="a"}': 0},
     # The embedded scheduler leaves out a state that no task has.
     "ServiceKeepsCrashing": {'task_store_THROTTLED{machine="a"}': "1 stale 1 1 stale " * 4},
+    "CronJobFailed": {f"aurora_cron_last_run_failed{JOB}": 1},
     "RouteHasNoInstance": {'haproxy_backend_active_servers{machine="a", route="shop"}': 0},
     "RouteFailsRequests": {BAD: "0+70x20"},
     "BalancerCannotReadZooKeeper": {'haproxy_backend_active_servers{machine="a", proxy="watcher"}': 0},
@@ -220,6 +224,32 @@ def test_failing_requests_fire_only_if_they_last_and_no_other_alert_says_so(
     test = {"interval": "15s", "input_series": series, "promql_expr_test": questions}
     cases = {"rule_files": [str(RULES)], "evaluation_interval": "15s", "tests": [test]}
     (tmp_path / "cases.yml").write_text(yaml.safe_dump(cases))
+    done = promtool("test", "rules", tmp_path / "cases.yml")
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+@pytest.mark.parametrize(
+    ("alert", "series"),
+    [
+        ("TasksArePending", {f"aurora_job_tasks_pending{JOB}": 2, "task_store_PENDING": 2}),
+        ("ServiceKeepsCrashing", {f"aurora_job_tasks_throttled{JOB}": "1 stale " * 10, "task_store_THROTTLED": 1}),
+        ("CronJobFailed", {f"aurora_cron_last_run_failed{JOB}": 1, f"aurora_cron_scheduled{JOB}": 1}),
+        # Aurora has forgotten the failed run, and later has no leader for two minutes.
+        (
+            "CronJobFailed",
+            {f"aurora_cron_last_run_failed{JOB}": "1 stale", f"aurora_cron_scheduled{JOB}": "1x9 stale _ 1x9"},
+        ),
+        (None, {f"aurora_cron_last_run_failed{JOB}": "1x9 stale", f"aurora_cron_scheduled{JOB}": "1x9 stale"}),
+        (None, {f"aurora_cron_last_run_failed{JOB}": "1 0 stale", f"aurora_cron_scheduled{JOB}": 1}),
+    ],
+)
+def test_one_alert_names_the_job_and_its_role(promtool, tmp_path, alert, series):
+    labels = (
+        f'{{__name__="ALERTS", alertname="{alert}", alertstate="firing", role="shop", aurora_job="shop/prod/dump"}}'
+    )
+    asked = {"expr": "ALERTS", "eval_time": "20m", "exp_samples": [{"labels": labels, "value": 1}] if alert else []}
+    test = {**case(series, []), "promql_expr_test": [asked]}
+    (tmp_path / "cases.yml").write_text(yaml.safe_dump({"rule_files": [str(RULES)], "tests": [test]}))
     done = promtool("test", "rules", tmp_path / "cases.yml")
     assert done.returncode == 0, done.stdout + done.stderr
 

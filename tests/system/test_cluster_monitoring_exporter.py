@@ -24,7 +24,8 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets i
 from outages.certificates import sign_again
 
 ROOT = Path(__file__).parents[2]
-FILES = ("roles/cluster_monitoring/files/exporter.py", "plugins/module_utils/_look/fetch.py")
+FILES = [f"roles/cluster_monitoring/files/{name}.py" for name in ("exporter", "job_metrics")]
+FILES += ["plugins/module_utils/_look/fetch.py"]
 # As the unit starts it, but with credentials of the test's own.
 START = (
     "import runpy, sys, fetch; fetch.CREDENTIALS = sys.argv.pop(1); runpy.run_path('exporter.py', run_name='__main__')"
@@ -37,6 +38,17 @@ PAGES = {
     "/words": b'{"name": "x"}',
     "/bytes": bytes(range(256)),
 }
+USAGE = [
+    {"job": "shop/prod/web", "instance": 0, "cpu_seconds": 1.5, "memory_bytes": 7, "disk_bytes": None},
+    {
+        "job": "shop/prod/web",
+        "instance": 0,
+        "cpu_seconds": 99,
+        "memory_bytes": 99,
+    },  # the task before, which is stopping
+    {"job": None, "instance": None, "memory_bytes": 99},  # of Apache's executor
+]
+PAGES["/j/usage"] = json.dumps({"tasks": USAGE}).encode()
 SRVR = "Zookeeper version: 3.8.0\nLatency min/avg/max: 0/0.5/12\nReceived: 7\nSent: 6\nConnections: 2\nOutstanding: 0\nMode: {}\nNode count: 5\n"
 
 
@@ -82,15 +94,17 @@ def place(tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def ask(daemon, place):
-    """How to ask the exporter for a target: status, and the lines with figures or the reason. It knows one target as the cluster's own."""
+    """How to ask the exporter for a target: status, and the lines with figures or the reason. It knows some targets as the cluster's own."""
     for file in FILES:
         shutil.copy(ROOT / file, place)
     shutil.copytree(ROOT / "embedded/announcements", place / "announcements")
+    shutil.copytree(ROOT / "plugins/module_utils/_aurora_api", place / "aurora_api")
     (place / "credentials.json").write_text(
         json.dumps({"logins": [["operator", "secret"]], "authority": "", "plain_ports": []})
     )
+    own = [f"{daemon}/closed", f"{daemon}/j/usage", "http://127.0.0.1:1/j/usage"]
     (place / "targets.json").write_text(
-        json.dumps([{"labels": {"__param_target": f"{daemon}/closed"}}, {"labels": {"component": "machine"}}])
+        json.dumps([*({"labels": {"__param_target": url}} for url in own), {"labels": {"component": "machine"}}])
     )
     with socketserver.TCPServer(("127.0.0.1", 0), None) as free:
         port = free.server_address[1]
@@ -123,6 +137,17 @@ def test_numbers_become_figures_and_nothing_else_does(ask, daemon):
         200,
         ["master_cpus_percent 1e-05", "slave_registered 1.0", "_9lives 3.0", "a_b 2.0"],
     )
+
+
+def test_an_observer_s_figures_get_the_labels_of_their_task(ask, daemon):
+    status, lines = ask(f"{daemon}/j/usage")
+    labels = '{aurora_job="shop/prod/web",role="shop",shard="0"}'
+    assert status == 200
+    assert sorted(lines) == [f"aurora_task_cpu_seconds_total{labels} 1.5", f"aurora_task_memory_bytes{labels} 7.0"]
+
+
+def test_a_stopped_observer_fails_only_its_own_target(ask):
+    assert ask("http://127.0.0.1:1/j/usage") == (200, [])
 
 
 @pytest.mark.parametrize("path", ["page", "list", "words", "bytes", "nowhere"])

@@ -9,9 +9,9 @@ from conftest import CLUSTER, NAMES
 
 # By component; `machine` is for its own figures.
 DAEMONS = {
-    "one": {"zookeeper", "mesos_master", "mesos_slave", "aurora_scheduler", "machine"},
-    "two": {"mesos_slave", "machine"},
-    "three": {"mesos_slave", "machine"},
+    "one": {"zookeeper", "mesos_master", "mesos_slave", "task_usage", "aurora_scheduler", "aurora_jobs", "machine"},
+    "two": {"mesos_slave", "task_usage", "machine"},
+    "three": {"mesos_slave", "task_usage", "machine"},
 }
 
 

@@ -15,6 +15,9 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader i
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import MACHINE, raw
 
 BALANCER = "cluster_balancer"
+USAGE = "task_usage"
+# Port variable -> component label and path of the metrics about single jobs. As targets of their own, they delay no daemon's metrics.
+JOB_PAGES = {"aurora_scheduler_http_port": ("aurora_jobs", "/api"), "mesos_slave_observer_port": (USAGE, "/j/usage")}
 UNITS = frozenset(COMPONENTS["cluster_monitoring"].ports.values())
 PROMETHEUS = COMPONENTS["cluster_monitoring"].ports["cluster_monitoring_port"]
 
@@ -30,6 +33,9 @@ def _pages(groups: Groups, hostvars: Any, tls: bool) -> Iterator[tuple[str, str,
                 scheme = "https" if tls and component.speaks_tls else "http"
                 url = f"{scheme}://{host}:{port}{path}" if path.startswith("/") else f"telnet://{host}:{port}"
                 yield name, host, str(port), url
+                if variable in JOB_PAGES:
+                    label, page = JOB_PAGES[variable]
+                    yield label, host, str(port), f"{scheme}://{host}:{port}{page}"
 
 
 def targets(groups: Groups, hostvars: Any, machine: str, tls: bool) -> list[dict[str, object]]:
@@ -80,7 +86,7 @@ def without_agents(
 
     local: those of them that have a local balancer, which is removed too.
     """
-    gone = {("mesos_slave", host) for host in removed} | {(BALANCER, host) for host in local}
+    gone = {(name, host) for name in ("mesos_slave", USAGE) for host in removed} | {(BALANCER, host) for host in local}
     staying = {host for name in COMPONENTS for host in groups.get(name, []) if (name, host) not in gone}
     gone |= {("machine", host) for host in removed if host not in staying}
     return [group for group in watched if (group["labels"]["component"], group["labels"]["machine"]) not in gone]

@@ -63,9 +63,9 @@ def list_agent_directories(
     """The filter _agent_directories: return where tasks on these agents may have files. That includes copies of other agents' directories."""
     try:
         roles = read(hostvars[machines[0]], "aurora_cluster_job_roles") if machines else {}
-    except AnsibleError:  # a drain does not depend on the roles, or on the vault with their secrets
+    except AnsibleError:  # a drain or a backup does not depend on the roles, or on the vault with their secrets
         warn(
-            "Cannot read aurora_cluster_job_roles, so the drain cannot tell which tasks leave files behind. aurora.cluster.preflight shows why."
+            "Cannot read aurora_cluster_job_roles, so this run cannot tell which directories hold the jobs' files. aurora.cluster.preflight shows why."
         )
         return []
     paths = {split_directory(entry)[1]: name for name, role in roles.items() for entry in role["directories"]}

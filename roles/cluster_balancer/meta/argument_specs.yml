@@ -74,7 +74,7 @@ argument_specs:
         type: bool
         default: false
       cluster_balancer_local:
-        description: Whether the balancer serves only the TCP routes, and only at C(127.0.0.100), for the tasks of its own machine.
+        description: Whether the balancer serves only the TCP routes, and only at C(127.0.0.100). Only its own machine can then use it.
         type: bool
         default: false
         version_added: 2.0.0

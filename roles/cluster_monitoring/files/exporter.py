@@ -3,7 +3,7 @@
 """Answers http://127.0.0.1:PORT/?target=URL with the figures of that page of Mesos or Aurora, or of ZooKeeper, for Prometheus.
 
 Started with the port, and with the file of Prometheus' targets: only these get to see the cluster's login.
-/tasks lists the tasks that announce a port named metrics.
+A target with one of job_metrics.PATHS gives metrics about single jobs. /tasks lists the tasks that announce a port named metrics.
 """
 
 from __future__ import annotations
@@ -29,8 +29,9 @@ from urllib.parse import parse_qs, urlsplit
 import fetch  # plugins/module_utils/_look/fetch.py, which the role puts beside this file
 from announcements.reader import load_logins
 from announcements.targets import find_targets
+from job_metrics import PATHS, Sample, read_samples
 from prometheus_client import CONTENT_TYPE_LATEST, CollectorRegistry, generate_latest
-from prometheus_client.core import UntypedMetricFamily
+from prometheus_client.core import Metric, UntypedMetricFamily
 
 TIMEOUT = 8  # seconds; Prometheus waits for ten
 CERTIFICATE_PERIOD = 300  # seconds between two readings of a daemon's certificate
@@ -152,6 +153,25 @@ class Figures:
             yield UntypedMetricFamily(name, "", value=number)
 
 
+class LabelledFigures:
+    def __init__(self, samples: list[Sample]) -> None:
+        self.families = {name: Metric(name, "", "unknown") for name in {name for name, _labels, _value in samples}}
+        for name, labels, value in samples:
+            self.families[name].add_sample(name, labels, value)
+
+    def collect(self) -> Iterator[Metric]:
+        yield from self.families.values()
+
+
+def ask_target(url: str, known: bool) -> Figures | LabelledFigures:
+    if known and urlsplit(url).path in PATHS:
+        return LabelledFigures(read_samples(url))
+    found = Figures(figures_of(url, known))
+    if not found.numbers:
+        raise ValueError("the response contains no metrics")
+    return found
+
+
 @functools.lru_cache(maxsize=1)
 def urls_in(path: Path, _changed: int) -> frozenset[str]:
     """Return the URLs in the file of Prometheus' targets, which is read again when it has changed."""
@@ -174,10 +194,7 @@ class Exporter(BaseHTTPRequestHandler):
                 )
                 kind, body = "application/json", json.dumps(targets).encode()
             else:
-                found = Figures(figures_of(url, url in urls_in(self.targets, self.targets.stat().st_mtime_ns)))
-                if not found.numbers:
-                    raise ValueError("the response contains no metrics")
-                registry.register(found)
+                registry.register(ask_target(url, url in urls_in(self.targets, self.targets.stat().st_mtime_ns)))
                 kind, body = CONTENT_TYPE_LATEST, generate_latest(registry)
         except (OSError, ValueError, HTTPException) as error:
             self.send_error(502, re.sub(r"[^ -~]+", " ", f"{url}: {getattr(error, 'reason', error)}")[:500])

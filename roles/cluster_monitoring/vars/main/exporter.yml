@@ -17,12 +17,19 @@ __cluster_monitoring_exporter:
   directories:
     - path: /usr/local/lib/cluster-exporter
     - path: /usr/local/lib/cluster-exporter/announcements
+    - path: /usr/local/lib/cluster-exporter/aurora_api
   files:
     - path: /usr/local/lib/cluster-exporter/exporter.py
       src: exporter.py
+    - path: /usr/local/lib/cluster-exporter/job_metrics.py
+      src: job_metrics.py
     # With which the collection's modules ask the daemons too.
     - path: /usr/local/lib/cluster-exporter/fetch.py
       src: "{{ role_path }}/../../plugins/module_utils/_look/fetch.py"
+    - path: /usr/local/lib/cluster-exporter/aurora_api/structures.py
+      src: "{{ role_path }}/../../plugins/module_utils/_aurora_api/structures.py"
+    - path: /usr/local/lib/cluster-exporter/aurora_api/wire.py
+      src: "{{ role_path }}/../../plugins/module_utils/_aurora_api/wire.py"
     - "{{ '/usr/local/lib/cluster-exporter' | aurora.cluster._announcements_package }}"
   user_files: "{{ __cluster_monitoring_login_file }}"
   programs: "{{ __cluster_monitoring_programs }}"

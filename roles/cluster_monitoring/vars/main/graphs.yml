@@ -1,7 +1,23 @@
 ---
 # What the page and Grafana's dashboard show. Lines without a name are one for each machine (or `label`), and of many the highest.
-__cluster_monitoring_graphs: "{{ __cluster_monitoring_cluster_graphs
+__cluster_monitoring_graphs: "{{ __cluster_monitoring_cluster_graphs + __cluster_monitoring_task_graphs
   + (__cluster_monitoring_route_graphs if groups['cluster_balancer'] | default([]) else []) }}"
+__cluster_monitoring_task_graphs:
+  - title: Memory of tasks, as a share of their limit
+    label: task
+    unit: share
+    lines:
+      - query: topk(8, max by (task) (label_join(aurora_task_memory_bytes / aurora_task_memory_limit_bytes, "task", "/", "aurora_job", "shard")))
+  - title: CPU of tasks, as a share of their reservation
+    label: task
+    unit: share
+    lines:
+      - query: topk(8, max by (task) (label_join(rate(aurora_task_cpu_seconds_total[5m]) / aurora_task_cpu_limit, "task", "/", "aurora_job", "shard")))
+  - title: Disk of tasks, as a share of their limit
+    label: task
+    unit: share
+    lines:
+      - query: topk(8, max by (task) (label_join(aurora_task_disk_bytes / aurora_task_disk_limit_bytes, "task", "/", "aurora_job", "shard")))
 __cluster_monitoring_route_graphs:
   - title: Requests per second
     label: route

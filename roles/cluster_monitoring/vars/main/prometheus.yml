@@ -70,7 +70,8 @@ __cluster_monitoring_settings:
       # No job may set off or silence the cluster's alerts with a metric of the same name.
       metric_relabel_configs:
         - source_labels: [__name__]
-          regex: ((master|registrar_(?:log|state)|slave|task_store|zk|node|haproxy|framework|scheduler_backup|certificate|authority|jvm_memory_heap_mb)_.*)
+          regex: "((aurora_(?:job|cron|task)|master|registrar_(?:log|state)|slave|task_store|zk|node|haproxy|framework|scheduler_backup|certificate\
+            |authority|jvm_memory_heap_mb)_.*)"
           target_label: __name__
           replacement: exported_$1
   alerting:

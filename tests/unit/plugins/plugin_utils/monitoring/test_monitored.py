@@ -26,7 +26,9 @@ def test_every_daemon_and_every_machine_is_a_target():
         "http://mesos-master1:5050/metrics/snapshot",
         "http://mesos-slave1:5051/metrics/snapshot",
         "http://mesos-slave1:1338/vars.json",
+        "http://mesos-slave1:1338/j/usage",
         "http://aurora-scheduler1:8081/vars.json",
+        "http://aurora-scheduler1:8081/api",
         *(f"{host}:9100" for host in ("zookeeper1", "mesos-master1", "mesos-slave1", "aurora-scheduler1", "devtools1")),
     ]
 
@@ -52,7 +54,7 @@ def test_a_balancer_with_certificates_is_asked_when_they_expire():
 def test_no_two_targets_share_their_labels():
     hosts, groups = cluster(mesos_slave=500)
     labels = [str(sorted(group["labels"].items())) for group in targets(groups, hosts, "devtools1", False)]
-    assert len(labels) == 500 * 3 + 7
+    assert len(labels) == 500 * 4 + 8
     assert len({*labels}) == len(labels)
 
 
