@@ -26,6 +26,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import i
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rollout import list_batches
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import read_rows
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.unfinished import refuse_other_runs
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.ways_out import CHOOSE_HISTORY
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.role_machine import (
     build_questions,
@@ -157,6 +158,8 @@ class ActionModule(ComponentAction):
             errors.append(
                 f"cannot be inspected. Fix that, or leave it out with --limit: {machine['problem']['reason']}"
             )
+        elif refusal := refuse_other_runs({task_vars["inventory_hostname"]: machine.get("deployed_with", {})}):
+            errors.append(refusal)
         variables = RoleVariables(role, task_vars, self._templar)
         if not errors and machine["user"]["id"] != 0:  # another user can neither inspect nor change a member
             errors = judge_machine(role, task_vars, variables, None).refusals

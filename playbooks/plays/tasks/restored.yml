@@ -1,5 +1,6 @@
 ---
 # Waits until the jobs' tasks run and no others, and reports the restored state. `_run_saved` is the backup's manifest, or has the survivors as `sources`.
+# `_run_record` is the file that says that the restore has not finished.
 - name: Wait until Aurora has replaced lost tasks and all tasks are running
   aurora.cluster.aurora_reconciliation:
     schedulers: "{{ groups['aurora_scheduler'] | select('in', ansible_play_hosts_all) | aurora.cluster.members(hostvars, 'aurora_scheduler') }}"
@@ -11,6 +12,11 @@
   failed_when: false # the restore is done, and the report names the waiting tasks
   run_once: true
   when: groups['aurora_scheduler'] | default([]) | length > 0 and groups['mesos_master'] | default([]) | length > 0
+
+- name: Remove the record of the restore
+  aurora.cluster.component_files:
+    state: absent
+    paths: ["{{ _run_record }}"]
 
 - name: Count the znodes and find the leading scheduler
   aurora.cluster.cluster_state:

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import contextlib
 import glob
+import hashlib
 import json
 import os
 import re
@@ -26,6 +27,18 @@ BALANCER_CERTIFICATES = "/etc/aurora-cluster/cluster-balancer-*.pem"
 SCHEDULER_LOGINS = "/etc/aurora-cluster/aurora-scheduler-shiro.ini"
 # Names each set of passwords that playbooks/rotate.yml has begun to replace.
 FORMER = "/etc/aurora-cluster/former-passwords"
+# A playbook's record stays from before its first stop until its end. See plugin_utils/_plan/unfinished.py.
+UNFINISHED = {playbook: f"/etc/aurora-cluster/unfinished-{playbook}" for playbook in ("rotate", "restore")}
+# Where the roles write each password.
+PASSWORD_PLACES = {
+    "operator": (CREDENTIALS, r'"operator",\s*"(.+?)"'),
+    "agent": ("/etc/aurora-cluster/mesos-agent-credential.json", r'"secret": "(.+?)"'),
+    "framework": ("/etc/aurora-cluster/aurora-scheduler-framework.properties", r"_secret=(\S+)"),
+    "executors": ("/etc/aurora-cluster/mesos-agent-executors", r"(\S+)"),
+    "zookeeper_servers": (CREDENTIALS, r'"super": "(.+?)"'),
+    "zookeeper_mesos": (CREDENTIALS, r'"mesos": "(.+?)"'),
+    "zookeeper_aurora": (CREDENTIALS, r'"aurora": "(.+?)"'),
+}
 
 
 def find_issuer(text: str) -> str:
@@ -58,10 +71,30 @@ def _identify_team_passwords() -> dict[str, list[str]]:
     return {place: identify_generated(value) for place, value in values.items()}
 
 
+def digest_password(password: str) -> str:
+    """The digest is slow, because a user may have chosen the password."""
+    return hashlib.pbkdf2_hmac("sha256", os.fsencode(password), b"aurora.cluster.rotate", 100_000, 16).hex()
+
+
+def digest_deployed_passwords() -> dict[str, str]:
+    found = {name: re.search(pattern, read_text(path)) for name, (path, pattern) in PASSWORD_PLACES.items()}
+    return {name: digest_password(password[1]) for name, password in found.items() if password}
+
+
+def _read_unfinished() -> dict[str, dict[str, Any]]:
+    records: dict[str, dict[str, Any]] = {}
+    for playbook, path in UNFINISHED.items():
+        if os.path.exists(path):
+            records[playbook] = {}  # a damaged record still says that the run has not finished
+            with contextlib.suppress(ValueError, TypeError):
+                records[playbook] = dict(json.loads(read_text(path)))
+    return records
+
+
 def read_marks() -> dict[str, Any]:
     """Return `has_secrets`, `marks`, component -> its mark, and `issuers`, a balancer's certificate -> the generated authority that signed it.
 
-    `teams` has the secrets of jobs and the logins, and `former` has the names in FORMER.
+    `teams` has the secrets of jobs and the logins, `former` has the names in FORMER, and `unfinished` the records.
     """
     marks = {}
     for component, path in SETTINGS.items():
@@ -74,4 +107,5 @@ def read_marks() -> dict[str, Any]:
         "issuers": {path: name for path, name in issuers.items() if name},
         "teams": _identify_team_passwords(),
         "former": read_text(FORMER).split(),
+        "unfinished": _read_unfinished(),
     }

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
-from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import causes, remedies
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import causes, finishing, remedies
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import Groups, Looks, list_divergences
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.faults import Fault, Kind
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import REFUSED
@@ -23,6 +23,7 @@ class Diagnosis:
     problems: list[str]  # one line for each machine
     outside: list[str]  # the steps for causes outside the cluster
     commands: list[Step]
+    finishes: bool  # whether the commands finish a rotate or a restore
 
 
 def diagnose_cluster(
@@ -50,10 +51,12 @@ def diagnose_cluster(
     local = all(read(hostvars[host], "aurora_cluster_provider") == "local" for host in silent)
     outside = remedies.advise_on_machines(faults, local)
     commands = remedies.advise_in_doubt(faults, bool(refusals)) or remedies.advise_restore(losses, backup)
-    if not commands:
+    if finish := finishing.advise_finishing(hostvars, groups, faults, losses, commands):
+        commands = finish
+    elif not commands:
         commands = remedies.advise_on_daemons(faults, causes.list_leaderless(groups, state["members"]), refusals)
-    if diverged:
+    if diverged and not finish:
         outside.append(remedies.COMPARE_SERVERS)
     if problems and not outside and not commands and all(fault.kind != Kind.NOEXEC for fault in faults):
         commands = [Step("The cause is unknown. Start the daemons, and see the log of any that fail.", "site")]
-    return Diagnosis(faults, problems, outside, commands)
+    return Diagnosis(faults, problems, outside, commands, bool(finish))

@@ -14,7 +14,12 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.route_su
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import cluster_name
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
-from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import remedies, status_tables, verdict
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import (
+    finishing,
+    remedies,
+    status_tables,
+    verdict,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import (
     Looks,
     collect_looks,
@@ -40,6 +45,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import 
     join_names,
     node_exporters,
 )
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.unfinished import collect_answers
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.findings import compare_machines
 
 # See playbooks/plays/gather_status.yml.
@@ -140,6 +146,7 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str] | None
     warnings = list_warnings(groups, looks, state, routes, empty_routes) + verdict.warn_of_proxies(hostvars, groups)
     held_back = warn_of_held_back(hostvars[hosts[0]]) if hosts else []
     warnings += held_back
+    warnings += finishing.warn_of_retired(collect_answers(hostvars, hosts))
     said = verdict.write_first_lines(name, state, judged) + warnings
     if timer and timer.problem:
         said.append(f"The scheduled backup has a problem: {timer.problem}")

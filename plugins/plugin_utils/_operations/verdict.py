@@ -12,14 +12,14 @@ from ansible_collections.aurora.cluster.plugins.module_utils._components import 
 from ansible_collections.aurora.cluster.plugins.module_utils._look.proxy import PROXY
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import LEVEL, get_level
-from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import causes, remedies
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import causes, finishing, remedies
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import (
     Looks,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.diagnosis import diagnose_cluster
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.faults import Kind
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.summary import NOT_CHECKED
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure, unfinished
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import read_rows
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.findings import Findings
@@ -91,8 +91,11 @@ def judge_daemons(
     found = diagnose_cluster(groups, hostvars, looks, state, stopped, findings, backup)
     firewalls = read_rows(plan["firewalls"])
     open_ports = [f"{row.host}: firewall: {row.reason}" for row in firewalls if row.host in plan["open_firewalls"]]
-    problems = [*found.problems, *filter(None, [unsecured]), *open_ports]
+    problems = finishing.list_problems(unfinished.collect_answers(hostvars, groups.get("aurora_cluster", [])))
+    problems += [*found.problems, *filter(None, [unsecured]), *open_ports]
     commands = found.commands + ([Step("Load the rules of the firewall.", "firewall")] if open_ports else [])
+    if found.finishes:  # of site's refusals, only those of preflight stop these commands too
+        commands, findings = found.commands, replace(findings, rows=[], refusal=findings.refusal if unsecured else "")
     if unsecured:  # secure takes the place of site
         commands = [step for step in commands if step.playbook != "site"]
     first: Mapping = next((hostvars[host] for host in groups.get("aurora_cluster", [])), {})

@@ -18,13 +18,14 @@ from ansible import constants
 from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.module_utils._look.lacking import SECURITY
-from ansible_collections.aurora.cluster.plugins.module_utils._look.secret_marks import FORMER, find_issuer
+from ansible_collections.aurora.cluster.plugins.module_utils._look.secret_marks import find_issuer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.balancer import AUTHORITY, CERTIFICATES
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.core_version import core_problem
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import get_level
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure, team_passwords
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import rotation, secure, team_passwords, unfinished
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.held_back import describe_choice
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.secrets_owner import describe_other_owner
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import warn
@@ -36,8 +37,11 @@ Groups = Mapping[str, list[str]]
 AGENTS = ("mesos_slave",)
 WITH_TEAMS = (*AGENTS, "aurora_scheduler")
 SITE_TAGS = {*COMPONENTS, "hosts", "install", "verify"}
+FINISHES = "__aurora_cluster_finishes"  # rotate and restore set it to their name
 MOST_AGENTS = 3  # to ask, in an inventory without ensembles, or for the teams' passwords
 COPY = "Copy the cluster's secrets directory there from the computer that deployed the cluster, or set the variable to your copy (docs/own-playbooks.md)"
+REPLACE = "To replace the secrets, run aurora.cluster.rotate."
+LOST = 'If all copies are lost, follow "If the directory is lost" in docs/security.md'
 
 
 class Witnesses:
@@ -90,6 +94,11 @@ class Witnesses:
         """Tell whether there are witnesses, all have been asked, and none has a mark."""
         asked = [host in self.asked or self.get_answer(host) for host in self.list_candidates()]
         return bool(asked) and all(asked) and not self.choose_marks(only_for)
+
+    def collect_answers(self, only_for: str) -> unfinished.Answers:
+        hosts = [only_for] if only_for else self.groups.get("aurora_cluster", [])
+        asked = {host: self.get_answer(host) for host in self.asked}
+        return {**unfinished.collect_answers(self.hostvars, hosts), **asked}
 
     def list_holders(self) -> list[str]:
         """Return the machines that are known to have secrets."""
@@ -149,14 +158,14 @@ def _describe_difference(store: Secrets, mark: secure.Mark) -> str:
     return ""
 
 
-def _compare_marks(store: Secrets, marks: list[tuple[str, secure.Mark]]) -> str:
+def _compare_marks(store: Secrets, marks: list[tuple[str, secure.Mark]], remedy: str) -> str:
     differences = {mark: _describe_difference(store, mark) for mark in {mark for _host, mark in marks}}
     if not (differing := {host: differences[mark] for host, mark in marks if differences[mark]}):
         return ""
     return (
         f"This controller does not have the secrets that are deployed on {join_names([*differing])}: {store.directory} "
         f"(aurora_cluster_secrets_directory) {next(iter(differing.values()))}. {COPY}. "
-        "To replace the secrets, or to complete an interrupted replacement, run aurora.cluster.rotate."
+        f"{remedy}"
     )
 
 
@@ -173,7 +182,7 @@ def _compare_issuers(store: Secrets, known: Witnesses) -> str:
 
 
 def _compare_retired(store: Secrets, known: Witnesses) -> str:
-    """While a member still has a former set, its rotation has not finished, and the user may go back."""
+    """While a member still has a former set, its rotation has not finished, and rotate generates new passwords in its place."""
     retired = known.list_former() - {mark.secrets for _host, mark in known.choose_marks("")}
     if not retired or store.missing() or store.identity() not in retired:
         return ""
@@ -184,14 +193,7 @@ def _compare_retired(store: Secrets, known: Witnesses) -> str:
     )
 
 
-def describe_former(hostvars: Any, groups: Groups, asked: Iterable[Any] = ()) -> dict[str, dict[str, str]]:
-    """The filter _former_passwords: return the file that records the deployed and all earlier sets of passwords."""
-    known = Witnesses(hostvars, groups, asked)
-    identities = known.list_former() | {mark.secrets for _host, mark in known.choose_marks("")}
-    return {FORMER: {"content": "\n".join(sorted(identities)) + "\n", "owner": "root", "group": "root", "mode": "0600"}}
-
-
-def _compare_cluster(store: Secrets, known: Witnesses, level: str, only_for: str) -> str:
+def _compare_cluster(store: Secrets, known: Witnesses, level: str, only_for: str, remedy: str = REPLACE) -> str:
     marks = [] if level == "none" else known.choose_marks(only_for)
     silent = [] if marks else [host for host in known.asked if not known.get_answer(host)]
     needed = known.list_members(["cluster_balancer"]) + ([] if level == "none" else known.list_candidates())
@@ -202,8 +204,19 @@ def _compare_cluster(store: Secrets, known: Witnesses, level: str, only_for: str
         if holders := known.list_holders():
             return f"{doubt} The run could replace the secrets on {join_names(holders)}. Run the command again when a member of an ensemble answers."
         warn(doubt)
-    problem = _compare_marks(store, marks)
+    for kept in {store.path(rotation.KEPT.format(mark.secrets)) for _host, mark in marks}:
+        if os.path.isdir(kept) and not known.list_former() & {mark.secrets for _host, mark in marks}:
+            remedy = f"If aurora.cluster.rotate of another cluster has replaced them, {rotation.GET_BACK.format(kept)}."
+    problem = _compare_marks(store, marks, remedy)
     return problem if problem or any(mark.authority for _host, mark in marks) else _compare_issuers(store, known)
+
+
+def _compare_for_restore(store: Secrets, known: Witnesses, level: str, host: str, only_for: str = "") -> str:
+    """rotate refuses until a restore has finished, or the members have their state. So that restore can install other secrets."""
+    if read(known.hostvars[host], "rotate_over_tasks"):
+        return ""
+    remedy = f"{LOST}, but first run aurora.cluster.restore with -e rotate_over_tasks=true."
+    return _compare_cluster(store, known, level, only_for, remedy)
 
 
 def _describe_unreadable(store: Secrets, error: Exception) -> str:
@@ -219,6 +232,11 @@ def compare_secrets(
     only_for: the task's machine, if each machine runs the check. Then only this machine and the witnesses are compared.
     """
     known, store = Witnesses(hostvars, groups, asked), Secrets(source["directory"], source["given"])
+    answers = known.collect_answers(only_for)
+    pending = unfinished.list_unfinished(answers)
+    running = next(filter(None, (raw(hostvars, host).get(FINISHES) for host in answers)), "") if pending else ""
+    if refusal := unfinished.refuse_other_runs(answers, running):
+        return refusal
     if source.get("is_undecided") and source["level"] != "none" and known.runs_open(only_for):
         return describe_choice()
     try:
@@ -227,7 +245,9 @@ def compare_secrets(
             return problem
         if source["replacing"]:
             # This reads all machines, so only the checks that run once do it: in preflight, and before the lock.
-            return "" if only_for else _compare_retired(store, known)
+            return "" if only_for or unfinished.find_records(answers) else _compare_retired(store, known)
+        if running == "restore":
+            return _compare_for_restore(store, known, source["level"], only_for or next(iter(answers)), only_for)
         return _compare_cluster(store, known, source["level"], only_for)
     except (OSError, ValueError) as error:
         return _describe_unreadable(store, error)
@@ -296,6 +316,23 @@ def advise_keeping(hostvars: Any, groups: Groups, host: str) -> str:
     if source["level"] == "none" or not is_first:
         return ""
     return f"Keep a copy of {os.path.expanduser(source['directory'])}, because later runs need these secrets."
+
+
+def find_finishing_obstacle(hostvars: Any, groups: Groups, playbook: str) -> str:
+    """Return why this controller's secrets would stop rotate or restore, which has not finished; or ""."""
+    host = groups["aurora_cluster"][0]
+    source = _read_source(hostvars[host])
+    store = Secrets(source["directory"], source["given"])
+    try:
+        if playbook == "restore":
+            return _compare_for_restore(store, Witnesses(hostvars, groups), source["level"], host)
+        if source["level"] != "none" and "executors" in store.missing():
+            return (
+                f"{store.directory} lacks the cluster's secrets. {COPY}. A copy with the old passwords will do. {LOST}."
+            )
+    except (OSError, ValueError) as error:
+        return _describe_unreadable(store, error)
+    return ""
 
 
 def describe_login(hostvars: Any, host: str) -> str:

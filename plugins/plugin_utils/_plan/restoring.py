@@ -197,7 +197,10 @@ def plan_restore(looks: dict[str, Looks], groups: Groups, request: Request) -> R
         # A restore that was interrupted after the schedulers' start has not ended the stray tasks.
         recovery.only_finishes = not unserved and not recovery.sources
         needless = recovery.only_finishes and any(recovery.set_aside.values())  # that is a case for restart_reinit
-        recovery.refusals = _check_survivor(request.survivor, recovery.sources, losses, needless)
+        if request.resumes and (needless or request.new_secrets):  # other playbooks refuse to run
+            recovery.only_finishes = False
+        if recovery.sources or not request.resumes:
+            recovery.refusals = _check_survivor(request.survivor, recovery.sources, losses, needless)
     if not recovery.only_finishes:
         for component in list(recovery.set_aside):
             if obstacle := _plan_bystander(component, looks, groups[component], losses[component], recovery):

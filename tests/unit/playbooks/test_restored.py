@@ -66,11 +66,12 @@ def test_a_restore_ends_with_what_there_is(tmp_path, ports):
     host |= {"zookeeper_client_port": ports[0], "aurora_scheduler_http_port": ports[1]}
     groups = {name: {"hosts": {"127.0.0.1": host}} for name in ("zookeeper", "aurora_scheduler")}
     (tmp_path / "inventory.json").write_text(json.dumps({"aurora_cluster": {"children": groups}}))
+    (record := tmp_path / "aurora-cluster-unfinished").touch()
     tasks = {"ansible.builtin.include_tasks": str(ROOT / "playbooks/plays/tasks/restored.yml")}
     play = {
         "hosts": "aurora_cluster",
         "gather_facts": False,
-        "tasks": [{**tasks, "vars": {"_run_saved": {"made": "noon"}}}],
+        "tasks": [{**tasks, "vars": {"_run_saved": {"made": "noon"}, "_run_record": str(record)}}],
     }
     (tmp_path / "play.yml").write_text(json.dumps([play]))
     result = run_ansible(
@@ -80,6 +81,7 @@ def test_a_restore_ends_with_what_there_is(tmp_path, ports):
     )
     said = " ".join(result.stdout.split())
     assert "RESTORED: the backup from noon. The cluster has 53 znodes and 4 jobs (www-data: 4)." in said, said
+    assert not record.exists()
 
 
 @pytest.mark.parametrize(("waiting", "status"), [(["web 0 (PENDING)", "web 1 (PENDING)"], 2), (["web 0 (PENDING)"], 0)])

@@ -42,6 +42,7 @@ TASKS = {
     "playbooks/hello_world.yml": (1, "copies only the examples that are missing, and overwrites nothing"),
     "playbooks/import_jobs.yml": (2, TEMPORARY),
     "playbooks/replace_scheduler.yml": (3, NAMED),
+    "playbooks/restore.yml": (2, NAMED),
     "playbooks/rotate.yml": (1, NAMED),
     "playbooks/secure.yml": (2, NAMED),
     "playbooks/plays/tasks/admit_to_routes.yml": (

@@ -1,15 +1,6 @@
 ---
-# The next look into the directory makes what is missing there.
-- name: Remove the old passwords from the controller
-  ansible.builtin.file:
-    path: "{{ _common_secrets_directory | expanduser | realpath }}/{{ __item }}"
-    state: absent
-  loop: "{{ _common_new_passwords }}"
-  loop_control: {loop_var: __item}
-  delegate_to: localhost
-  vars:
-    ansible_connection: local
-    ansible_python_interpreter: "{{ ansible_playbook_python }}"
-    ansible_become: false
-  become: false
+- name: Replace the passwords on the controller, and keep the old ones
+  ansible.builtin.set_fact:
+    _common_renewed: "{{ _common_rotation | aurora.cluster._replace_passwords(_common_secrets_options) }}"
+  changed_when: true
   run_once: true

@@ -135,8 +135,6 @@ def test_rotate_refuses_a_whole_set_once_no_member_has_it(store):
         hostvars = {"zk1": answer(zookeeper=OTHER), "zk2": answer(zookeeper=mark), "agent": answer()}
         hostvars["agent"]["_common_machine"]["deployed_with"]["former"] = [retired]
         groups = {**GROUPS, "aurora_cluster": [*hostvars]}
-        record = deployed_secrets.describe_former(hostvars, groups)[secret_marks.FORMER]
-        assert record["content"].split() == ["00000000", retired]
         return compare_secrets(hostvars, groups, describe(store, replacing=True, **more))
 
     retired = store.identity()

@@ -1,0 +1,92 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Decide which passwords playbooks/rotate.yml replaces, and replace them on the controller.
+
+The machines record digests of the old passwords first. So any controller can finish the run, whatever part of the old set it has.
+"""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Collection, Mapping
+from typing import Any
+
+from ansible.errors import AnsibleError
+from ansible_collections.aurora.cluster.plugins.module_utils._look.secret_marks import FORMER, digest_password
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure, unfinished
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import PASSWORDS, Secrets
+
+DEPLOYED = "_common_passwords"  # see roles/_common/tasks/security/plan_rotation.yml
+KEPT = "passwords-{}.old"  # a directory among the secrets, named after the set of passwords
+GET_BACK = (
+    "copy the whole secrets directory, copy the files of {} over those of the copy, "
+    "and name the copy in that cluster's aurora_cluster_secrets_directory"
+)
+
+
+class RotatedSecrets(Secrets):
+    def replace_passwords(self, names: Collection[str], kept: str) -> None:
+        """Keep all old passwords before the first is replaced, because another cluster may share this directory."""
+        with self._locked():
+            os.makedirs(self.path(kept), mode=0o700, exist_ok=True)
+            for name in names:
+                if self.read_raw(f"{kept}/{name}") is None:
+                    self._write(f"{kept}/{name}", self.password(name))
+        for name in names:
+            os.unlink(self.path(name))
+            self.password(name)
+
+
+def plan_rotation(
+    hostvars: Any, hosts: list[str], source: Mapping[str, Any], generated: list[str], differs: bool, over_tasks: bool
+) -> dict[str, Any]:
+    """The filter _plan_rotation: return `renew`, the passwords to generate, `changed`, the passwords that differ afterwards, and the `files` that record this.
+
+    generated: the passwords that rotate may generate. differs: whether the controller's secrets differ from the deployed secrets.
+    """
+    store, answers = Secrets(source["directory"], source["given"]), unfinished.collect_answers(hostvars, hosts)
+    record, identity = unfinished.find_records(answers).get("rotate", {}), store.identity()
+    former = {name for answer in answers.values() for name in answer.get("former", [])}
+    deployed = [secure.read(mark).secrets for answer in answers.values() for mark in answer.get("marks", {}).values()]
+    is_old_set = identity in former and set(deployed) != {identity}
+    # Otherwise the user has changed some secrets, or an earlier run has.
+    renews_all = is_old_set or not (record or differs)
+    found = [hostvars[host][DEPLOYED].get("passwords", {}) for host in hosts]
+    old, renew, changed = {}, [], []
+    for name in PASSWORDS:
+        own = digest_password(store.password(name))
+        digests = {passwords[name] for passwords in found if name in passwords} - {own}
+        digests.update(record.get("old", {}).get(name, []), [own] if renews_all and name in generated else [])
+        old[name] = sorted(digests)
+        if own in digests and name in generated:
+            renew.append(name)
+        if name in renew or (digests and own not in digests):
+            changed.append(name)
+    retired = former | (set(deployed) - {"" if renew else identity, ""})
+    first = record.get("set") or deployed[0]
+    files = unfinished.describe_record("rotate", {"rotate_over_tasks": over_tasks}, set=first, old=old)
+    files[FORMER] = {"content": "\n".join(sorted(retired)) + "\n", "owner": "root", "group": "root", "mode": "0600"}
+    kept = KEPT.format(identity if is_old_set else first)
+    return {"renew": renew, "changed": changed, "files": files, "kept": kept, "directory": store.directory}
+
+
+def replace_passwords(rotation: Mapping[str, Any], options: Mapping[str, Any]) -> list[str]:
+    """The filter _replace_passwords: generate the new passwords, and return their names. options: those of the lookup secrets."""
+    store = RotatedSecrets(options["directory"], options["given"], options["encrypt"])
+    try:
+        store.replace_passwords(rotation["renew"], rotation["kept"])
+    except (OSError, ValueError) as error:
+        raise AnsibleError(
+            f"Cannot replace the passwords in {store.directory}: {error}. Correct that, and run this again."
+        ) from error
+    return list(rotation["renew"])
+
+
+def describe_rotation(rotation: Mapping[str, Any], check_mode: bool) -> list[str]:
+    """The filter _describe_rotation: return the last lines of the run."""
+    same = [name for name in PASSWORDS if name not in rotation["changed"]]
+    heading = "Passwords that would change" if check_mode else "Changed passwords"
+    lines = [f"{heading}: {', '.join(rotation['changed']) or 'none'}. Unchanged: {', '.join(same) or 'none'}."]
+    if os.path.isdir(kept := os.path.join(rotation["directory"], rotation["kept"])):
+        lines.append(f"If another cluster still uses the old passwords, {GET_BACK.format(kept)}.")
+    return lines
