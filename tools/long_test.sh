@@ -5,7 +5,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-parts=(states layouts embedded exoscale hosts partial roles sources default secured grow drain ha aurora shop outages lives fresh machine)
+parts=(states layouts embedded exoscale hosts partial roles sources default secured grow drain ha aurora shop outages interruptions lives fresh machine)
 [ "$#" -gt 0 ] || { printf '%s\n' "${parts[@]}"; exit; }
 part=$1
 [[ " ${parts[*]} " = *" $part "* ]] || { echo "long-$part: there is no such part. The parts are: ${parts[*]}" >&2; exit 2; }
@@ -30,6 +30,7 @@ case "$part" in
   layouts) record pytest --numprocesses 2 --dist loadgroup -m operation tests/layouts ;;
   embedded) record sh -ec 'for tests in embedded/*/tests; do pytest -m slow "$tests"; done' ;;
   aurora) record sh -ec 'pytest embedded/aurora/tests/compare_with_upstream.py; tools/molecule.sh aurora' ;;
+  interruptions) record env PYTHONPATH=collections:tests:tests/support:tools python -m outages.interruptions ;;
   fresh) record pytest --capture=no tests/fresh ;;
   *) record tools/molecule.sh "$part" ;;
 esac

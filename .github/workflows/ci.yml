@@ -44,11 +44,12 @@ jobs:
   long:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ (matrix.part == 'outages' || matrix.part == 'lives') && 360 || 90 }}
+    timeout-minutes: ${{ (matrix.part == 'outages' || matrix.part == 'lives' || matrix.part == 'interruptions') && 360 || 90 }}
     strategy:
       fail-fast: false
       matrix:
-        part: [states, layouts, embedded, exoscale, hosts, partial, roles, sources, default, secured, grow, drain, ha, aurora, shop, outages, lives, fresh]
+        part: [states, layouts, embedded, exoscale, hosts, partial, roles, sources, default, secured, grow, drain, ha, aurora, shop, outages, interruptions,
+               lives, fresh]
     container: *debian
     steps:
       - *git
