@@ -19,3 +19,9 @@ def test_one_variable_opens_reading(given, reading):
 def test_only_an_address_for_others_opens_the_observer(options, login):
     found = value("mesos_slave", "__mesos_slave_observer_local", mesos_slave_observer_options=options)
     assert found == {"OBSERVER_LOCAL_LOGIN": login}
+
+
+@pytest.mark.parametrize(("scheduler", "port"), [({}, 8443), ({"aurora_scheduler_tls_port": "9443"}, 9443)])
+def test_observer_links_to_the_port_of_the_proxy(scheduler, port):
+    inventory = {"groups": {"aurora_scheduler": ["one"]}, "hostvars": {"one": scheduler}}
+    assert value("mesos_slave", "__mesos_slave_observer_links", **inventory) == {"OBSERVER_SCHEDULER_TLS_PORT": port}
