@@ -9,10 +9,11 @@ from typing import NamedTuple
 
 from .losses import COPIERS
 from .pipes import Pipe
-from .processes import below, ignores_signal, name_program
+from .processes import below, discards_output, ignores_signal, is_bash, name_program, read_age
 from .sigterm import has_got_sigterm
 
 WRITER_WAIT = 2  # seconds for a program in the background to end by itself
+SETTLED = 0.5  # seconds after which a copier is no passing command, such as `logger text` in a loop
 
 
 class Cut(NamedTuple):
@@ -24,7 +25,8 @@ def find_cut(ending: set[int], spared: set[int], pipes: Collection[Pipe], lastin
     """Return the ending processes whose output reaches a spared reader that may commit it, and their readers."""
     cut = Cut(set(), set())
     for pipe in pipes:
-        if (writers := pipe.writers & ending) and pipe.writers.isdisjoint(lasting):
+        writers = {pid for pid in pipe.writers & ending if not pipe.is_leaked_to(pid)}
+        if writers and pipe.writers.isdisjoint(lasting):
             readers = follow_data(pipe, spared, pipes)
             if any(may_commit(pid, readers) for pid in readers):
                 cut.writers.update(writers)
@@ -44,12 +46,24 @@ def follow_data(first: Pipe, spared: set[int], pipes: Collection[Pipe]) -> set[i
 
 
 def may_commit(pid: int, readers: set[int]) -> bool:
-    """A reader that ignores SIGTERM asks for the end of its input. In `>( (trap '' TERM; gzip) )`, a subshell waits for it."""
+    """A reader that ignores SIGTERM asks for the end of its input. A subshell counts as the reader that it waits for.
+
+    bash leaves a subshell in `>( (trap '' TERM; gzip) )`, in `>(tee log | logger)`, and even in `>(tee log)` if the script has an ERR trap.
+    """
     program = name_program(pid)
     if not program or program in COPIERS or ignores_signal(pid, signal.SIGTERM):
         return False
-    children = below([pid], deep=False) & readers if program == "bash" else set()
-    return not any(ignores_signal(child, signal.SIGTERM) for child in children)
+    children = below([pid], deep=False) & readers if is_bash(pid) else set()
+    if any(ignores_signal(child, signal.SIGTERM) for child in children):
+        return False
+    return not (children and all(map(copies_log, children)))
+
+
+def copies_log(pid: int) -> bool:
+    """A copier that only stores may precede a commit, as in `cat >part && mv part whole`. Nothing shows whether a command follows."""
+    program = name_program(pid)
+    only_stores = program == "cat" or (program == "tee" and discards_output(pid))
+    return program in COPIERS and not only_stores and read_age(pid) >= SETTLED
 
 
 class ShutdownWatch:
