@@ -133,12 +133,11 @@ def test_reading_needs_a_login():
     for name in NAMES:
         pages = ("/", "/scheduler", "/state", "/structdump", "/cron", "/mname", "/threads", "/unknown", "/vars/")
         assert {request(name, page)[0] for page in pages} == {401}
-        # A body that the sockets cannot hold.
-        assert {request(name, path, b" " * 20_000_000)[0] for path in ("/api", "/apibeta/getJobs")} == {401}
+        assert request(name, "/api", b" " * 20_000_000)[0] == 401  # more than the sockets can hold
         assert {request(name, page)[0] for page in ("/health", "/vars", "/vars.json")} == {200}
     login = {"Authorization": "Basic " + base64.b64encode(f"{MEMBER}:password-of-{MEMBER}".encode()).decode()}
     assert request(leader(), "/state", **login)[0] == 200
-    assert request(leader(), "/apibeta/getJobs", b"{}", **login)[0] == 200
+    assert [request(leader(), "/apibeta/getJobs", b"{}", **who)[0] for who in ({}, login)] == [401, 200]
     assert request(leader(), "/apibeta/getJobs", b"{}", **login, Origin="https://example.org")[0] == 415
 
 
