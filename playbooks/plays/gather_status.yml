@@ -12,6 +12,10 @@
   ignore_unreachable: true
   vars: {_run_only_looks: true}
   tasks:
+    - name: Skip machines that have not answered in time
+      ansible.builtin.meta: end_host
+      when: _common_machine.exceeded is defined
+
     - name: Ask the machine
       timeout: &limit "{{ _run_timeout | default(lookup('ansible.builtin.config', 'TASK_TIMEOUT')) }}" # a block cannot omit it
       block:

@@ -94,6 +94,13 @@ def test_operations_keep_the_level(cluster, command):
 
 
 @OPEN
+def test_the_agents_tell_the_level_if_no_ensemble_answers(cluster):
+    broken = cluster.home / "broken.ini"
+    broken.write_text("one ansible_python_interpreter=/no/python\n")
+    assert CHOICE in play(cluster, "status", "-i", str(broken), status=2)
+
+
+@OPEN
 def test_the_command_of_status_repairs_the_cluster(cluster):
     cluster.run_command("two", "systemctl stop thermos.service")
     command = re.search(r"Run: .*ansible-playbook .*?(aurora\.cluster\.site .*)", play(cluster, "status", status=2))[1]

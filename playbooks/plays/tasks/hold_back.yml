@@ -8,26 +8,38 @@
     __has_scheduler: "{{ groups['aurora_scheduler'] | default([]) | intersect(ansible_play_hosts_all) | length > 0 }}"
     __deployed: "{{ __selected if __has_scheduler else __selected | difference(['aurora_scheduler']) }}"
     __witnesses: "{{ groups | aurora.cluster._lacking_witnesses(aurora_cluster_security | default(''), __deployed, __holds_level) }}"
+    __results: "{{ __aurora_cluster_member.results | default([]) + __aurora_cluster_agent.results | default([]) }}"
   block:
-    - name: Ask the first deployed member of an ensemble
-      aurora.cluster.machine_info:
-      loop: "{{ __witnesses.aurora_scheduler }}"
-      loop_control: {loop_var: __witness, break_when: "__aurora_cluster_member.lacking | default(none) is not none"}
-      register: __aurora_cluster_member
-      <<: &asking
-        delegate_to: "{{ __witness }}"
-        delegate_facts: true
-        become: true
-        timeout: "{{ _run_timeout | default(lookup('ansible.builtin.config', 'TASK_TIMEOUT')) }}"
-        ignore_errors: true # the playbook reports a broken machine itself
-        ignore_unreachable: true
+    - name: Ask the machines
+      become: true
+      timeout: "{{ _run_timeout | default(lookup('ansible.builtin.config', 'TASK_TIMEOUT')) }}"
+      ignore_unreachable: true
+      block:
+        - name: Ask the first deployed member of an ensemble
+          aurora.cluster.machine_info:
+          delegate_to: "{{ __witness }}"
+          delegate_facts: true
+          loop: "{{ __witnesses.aurora_scheduler }}"
+          loop_control: {loop_var: __witness, break_when: "__aurora_cluster_member.lacking | default(none) is not none"}
+          register: __aurora_cluster_member
+          ignore_errors: true # the playbook reports a broken machine itself
 
-    - name: Ask the first deployed agent
-      aurora.cluster.machine_info:
-      loop: "{{ __witnesses.mesos_slave }}"
-      loop_control: {loop_var: __witness, break_when: "__aurora_cluster_agent.lacking | default(none) is not none"}
-      register: __aurora_cluster_agent
-      <<: *asking
+        - name: Ask the first deployed agent
+          aurora.cluster.machine_info:
+          delegate_to: "{{ __witness }}"
+          delegate_facts: true
+          loop: "{{ __witnesses.mesos_slave | reject('in', __aurora_cluster_member.results | default([]) | select('failed') | map(attribute='__witness')) }}"
+          loop_control: {loop_var: __witness, break_when: "__aurora_cluster_agent.lacking | default(none) is not none"}
+          register: __aurora_cluster_agent
+          ignore_errors: true
+
+    - name: Record the machines that do not answer, as no_answer.yml does
+      ansible.builtin.set_fact:
+        _common_machine: {exceeded: "{{ _run_timeout }}"}
+      delegate_to: "{{ __machine }}"
+      delegate_facts: true
+      loop: "{{ __results | selectattr('timedout', 'defined') | map(attribute='__witness') if _run_timeout is defined else [] }}"
+      loop_control: {loop_var: __machine}
 
     - name: Record what this run holds back
       ansible.builtin.set_fact:
@@ -37,5 +49,4 @@
       loop: "{{ groups['aurora_cluster'] if __held != _common_holds | default([]) else [] }}"
       loop_control: {loop_var: __machine}
       vars:
-        __results: "{{ __aurora_cluster_member.results | default([]) + __aurora_cluster_agent.results | default([]) }}"
         __held: "{{ __results | aurora.cluster._held_back(hostvars, __deployed, __holds_level) }}"
