@@ -67,7 +67,10 @@ def read_passwords(cluster: Cluster) -> dict[str, str]:
 
 
 def ask_with_login(connection: http.client.HTTPConnection, path: str, login: str, body: str | None = None) -> bool:
-    headers = {"Authorization": f"Basic {base64.b64encode(login.encode()).decode()}"}
+    headers = {
+        "Authorization": f"Basic {base64.b64encode(login.encode()).decode()}",
+        "Content-Type": "application/json",
+    }
     with contextlib.closing(connection):
         connection.request("POST" if body else "GET", path, body, headers)
         return connection.getresponse().status != 401
@@ -81,9 +84,10 @@ def try_logins(cluster: Cluster, passwords: dict[str, str]) -> dict[str, bool]:
             connection = http.client.HTTPSConnection(address, port, timeout=60, context=truth.TLS)
             accepted[f"{name} at {machine}:{port}"] = ask_with_login(connection, path, f"{user}:{passwords[name]}")
     leader = cluster.scenario.addresses[truth.find_leader(cluster, "aurora_scheduler")]
-    call = '[1,"killTasks",1,0,{"4":{"rec":{"1":{"str":"www-data"},"2":{"str":"prod"},"3":{"str":"none"}}}}]'
     connection = http.client.HTTPConnection(leader, 8081, timeout=60)
-    accepted["operator at Aurora"] = ask_with_login(connection, "/api", f"operator:{passwords['operator']}", call)
+    login = f"operator:{passwords['operator']}"
+    # The call names no job, so it kills nothing.
+    accepted["operator at Aurora"] = ask_with_login(connection, "/apibeta/killTasks", login, "{}")
     for machine, (name, user, znode) in zip(cluster.machines, ZNODES):
         script = f"addauth digest {user}:{passwords[name]}\ncreate -e {znode}/probe\nquit\n"
         said = cluster.try_on(machine, f"{CLIENT} -server {machine} 2>&1 || true", script).said
