@@ -2,12 +2,14 @@
 """What the exporter of the role cluster_monitoring reads from the scheduler about single jobs."""
 
 import importlib
+import json
 import sys
 import time
 from pathlib import Path
 
 import pytest
 from aurora import protocol
+from test_calls import guarded  # noqa: F401 - a fixture
 from test_quotas import make_cron, ok
 from test_scheduler import end_penalty, report
 
@@ -62,6 +64,15 @@ def test_waiting_and_crashing_tasks_are_counted_by_job(server, read):
 def test_a_scheduler_that_does_not_lead_gives_no_samples(server, read):
     server.program.state = "STORAGE_PREPARED"
     assert read("aurora_job_tasks_pending") == {}
+
+
+def test_the_exporter_logs_in_where_reading_needs_it(read, metrics, monkeypatch, request):
+    monkeypatch.setenv("AURORA_READING", "closed")
+    request.getfixturevalue("guarded")
+    with pytest.raises(OSError, match="credentials"):
+        read("aurora_job_tasks_pending")
+    metrics.fetch.CREDENTIALS.write_text(json.dumps({"logins": [["sally", "apple"]]}))
+    assert [*read("aurora_job_tasks_pending").values()] == [1]
 
 
 def test_a_busy_scheduler_delays_no_scrape(server, read, metrics, monkeypatch):
