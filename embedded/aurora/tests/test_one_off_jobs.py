@@ -136,6 +136,15 @@ def test_a_job_that_was_killed_while_it_waited_runs_again(many, run):
     assert (state, why.endswith("was killed")) == ("create", True), why
 
 
+def test_a_job_that_was_killed_between_two_runs_before_it_ran_is_no_success(many, run):
+    many.texts = {"a.aurora": one_off()["a.aurora"].replace("cpu=0.1", "cpu=100")}
+    many.apply(times=2)
+    ok(run("job", "killall", f"example/{LOAD}"))
+    assert many.apply() == {}
+    (row,) = many.rows
+    assert (row.failed, "was last seen PENDING" in row.why) == (True, True), row
+
+
 @pytest.mark.parametrize(
     ("end", "state", "said"),
     [

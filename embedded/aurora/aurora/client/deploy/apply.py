@@ -140,7 +140,7 @@ class Carrier:
             return
         record = runs.make_record(step["digest"], tasks, at.get("record", {})) if tasks else at["record"]
         # A task that is killed while it waits leaves no trace.
-        if record["end"] == runs.UNKNOWN and all(task["status"] == "KILLED" for task in tasks):
+        if record["end"] in (runs.UNKNOWN, runs.PENDING) and all(task["status"] == "KILLED" for task in tasks):
             record = {**record, "end": runs.KILLED}
         if record != at.get("record"):
             self.store.write({step["key"]: record})

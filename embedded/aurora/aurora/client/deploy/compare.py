@@ -111,7 +111,7 @@ def recall(key: str, wanted: Wanted, record: Config) -> Row:
     if record["digest"] != wanted.digest:
         return Row(key, "job", CREATE, f"previously ran with different settings: {runs.describe(record)}")
     state = CREATE if record["end"] == runs.KILLED else SAME
-    return Row(key, "job", state, runs.describe(record), failed=record["end"] == runs.FAILED)
+    return Row(key, "job", state, runs.describe(record), failed=record["end"] in (runs.FAILED, runs.PENDING))
 
 
 def job(key: str, wanted: Wanted, seen: Seen) -> Row:

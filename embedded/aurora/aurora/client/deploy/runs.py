@@ -8,14 +8,21 @@ import hashlib
 import json
 from typing import Any
 
+from ...common.states import WAITING
 from ..commands.awaited import list_last_run
 from ..commands.command import created, moment
 from ..job_files.job_text import NOT_THE_TASKS
 from ..job_files.packed_text import show_files
 from ..job_files.structures import STRUCTURES, structure_of
 
-FINISHED, FAILED, KILLED, UNKNOWN = "finished", "failed", "killed", "unknown"
-ENDS = {FINISHED: "has finished", FAILED: "has failed", KILLED: "was killed", UNKNOWN: "its end is unknown"}
+FINISHED, FAILED, KILLED, UNKNOWN, PENDING = "finished", "failed", "killed", "unknown", "pending"
+ENDS = {
+    FINISHED: "has finished",
+    FAILED: "has failed",
+    KILLED: "was killed",
+    UNKNOWN: "its end is unknown",
+    PENDING: "was last seen PENDING, so it may have been killed before it ran",
+}
 FIELDS = {"digest": str, "started": int, "instances": int, "end": str}
 Plain = dict[str, Any]
 
@@ -56,6 +63,8 @@ def make_record(digest: str, tasks: list[Plain], old: Plain) -> Plain:
         return old  # the scheduler has forgotten some instances, and the failed one may be among them
     statuses = {task["status"] for task in last}
     end = FAILED if "FAILED" in statuses else FINISHED if statuses == {"FINISHED"} else UNKNOWN
+    if statuses <= {*WAITING}:  # if these are killed, the scheduler forgets them at once
+        end = PENDING
     return {"digest": digest, "started": started, "instances": len(last), "end": end}
 
 
