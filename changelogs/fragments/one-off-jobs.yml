@@ -1,8 +1,7 @@
 ---
 bugfixes:
   - jobs - a one-off job, such as a migration, ran again at each deployment once the scheduler had forgotten it. Its last run is now recorded in ZooKeeper.
-    A job that the scheduler still knows gets its record at the first run. An older job runs once more.
+    A job that the scheduler still knows gets its record at the first run. An older job runs once more. Run ``site`` first, which updates the clients.
+    The module ``aurora_jobs`` records only on a ``devtools`` machine, and in a secured cluster only with ``become``.
 breaking_changes:
   - jobs - a one-off job no longer runs again after two days. To repeat it, use ``aurora job create`` or a cron job.
-  - aurora_jobs - a one-off job is refused if its run cannot be recorded, because it would be repeated later. Run the module on a ``devtools`` machine,
-    and in a secured cluster with ``become``. There, run ``site`` first, which gives root the login for ZooKeeper.

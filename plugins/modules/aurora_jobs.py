@@ -13,7 +13,7 @@ description:
   - Copies job files from the controller to a machine with this collection's clients, compares them with the cluster, and shows a plan on the
     terminal. Then it creates the missing jobs, updates the services that differ, and waits for each of them.
   - The last run of each one-off job is recorded in ZooKeeper, so that the job does not run again when the scheduler has forgotten it.
-    In a secured cluster, this needs root on a machine of the group C(devtools).
+    In a secured cluster, this needs root on a machine of the group C(devtools). Other users get a note, and no record.
   - Job files are programs. The clients run them as O(user).
   - Changes that have begun continue in the cluster without the module. If it is interrupted, the next run continues to follow the same updates.
   - The playbook C(jobs) uses it. M(aurora.cluster.aurora_job) does the same for one job.

@@ -157,14 +157,7 @@ def test_secrets_are_hidden_and_an_old_plan_does_not_stay(play, tmp_path):
     assert (code, "jobs_plan_file: cannot write out/plan.json" in said) == (2, True), said
 
 
-def test_a_failed_job_fails_the_next_run_too(play, world, zookeeper, tmp_path):
-    entry = {
-        "name": "example",
-        "scheduler_uri": world.url,
-        "zk": zookeeper.zk,
-        "scheduler_zk_path": "/failed/scheduler",
-    }
-    (tmp_path / "clusters.json").write_text(json.dumps([entry]))
+def test_a_failed_job_fails_the_next_run_too(play, world):
     world.fate = lambda _task: "TASK_FAILED"
     (play.directory / "a.aurora").write_text(
         JOB.format(name="a", seconds=1, cluster="example").replace("Service", "Job")

@@ -50,6 +50,7 @@ def many(run, config, tmp_path, monkeypatch):  # noqa: F811
             cluster = plan.Cluster("example")
             rows, steps = cluster.plan(read, self.only, self.remove)
             self.records.update(cluster.unwritten)
+            self.notes = cluster.notes
             self.kept, self.rows = {"cluster": "example", "steps": steps, "guard": cluster.guard}, rows
             return {row.key: (row.state, row.why) for row in rows}
 
@@ -74,7 +75,7 @@ def many(run, config, tmp_path, monkeypatch):  # noqa: F811
 
     made = Many()
     store = SimpleNamespace(read=made.records.copy, write=made.records.update, delete=made.records.pop)
-    store.find_obstacle = lambda: made.obstacle
+    store.find_obstacle, store.login, made.store = lambda: made.obstacle, "", store
     for program in (plan, apply):
         monkeypatch.setattr(program, "RunStore", lambda *_given: store)
     return made

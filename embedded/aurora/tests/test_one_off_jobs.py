@@ -183,7 +183,23 @@ def test_only_jobs_remove_deletes_a_record(many, world, forget):
     assert many.states()[LOAD] == "create"
 
 
-def test_a_job_that_cannot_be_recorded_does_not_start(many):
+def test_a_user_without_a_login_deploys_and_leaves_the_records_alone(many, world, forget):
+    many.texts, world.fate = one_off(), lambda _task: "TASK_FINISHED"
+    many.apply()
+    forget()
+    many.obstacle, many.remove, world.fate = "of a test", ["*"], lambda _task: "TASK_RUNNING"
+    assert many.states() == {LOAD: "same"}
+    many.texts = write_release(1)
+    many.apply(times=2)  # so that the next run waits for a migration that it has not started
+    assert f"{MIGRATE} will run again once the scheduler has forgotten it, because of a test" in many.notes
+    many.plan()
+    end_migration(world.scheduler, "TASK_FINISHED")
+    assert {name: at[0] for name, at in many.carry().items()} == {f"job {MIGRATE}": "done", f"service {WEB}": "done"}
+    assert [*many.records] == [LOAD]
+
+
+def test_a_job_does_not_start_if_zookeeper_rejects_the_login(many):
+    many.store.login = "aurora:old"
     many.texts, many.obstacle = one_off() | {"web.aurora": service("web")}, "of a test"
     assert many.plan() == {LOAD: ("refused", "its record cannot be written, because of a test"), WEB: ("create", "")}
 

@@ -80,17 +80,24 @@ class Cluster:
         self.stored: dict[str, Plain] = {}  # the records of one-off jobs
         self.unwritten: dict[str, Plain] = {}  # newer records, from what the scheduler knows
         self.known: dict[str, list[Plain]] = {}  # all tasks of the files' one-off jobs
+        self.obstacle = ""  # why this user cannot write records
 
     def read_records(self, jobs: dict[str, Plain], removes: bool) -> dict[str, Plain]:
         """Return the records that count, because the scheduler knows nothing of their jobs."""
         keys = [key_of(key) for key, job in jobs.items() if is_one_off(job["data"])]
         for task in self.api.call("getTasksWithoutConfigs", query={"jobKeys": keys}).get("tasks", []) if keys else []:
             self.known.setdefault(path_of(task["assignedTask"]["task"]["job"]), []).append(task)
-        self.stored = self.store.read() if keys or removes else {}
+        if keys or removes:
+            self.stored, self.obstacle = self.store.read(), self.store.find_obstacle()
+        if self.obstacle and not self.store.login:  # so that jobs_remove leaves the records alone
+            self.stored = {key: record for key, record in self.stored.items() if key in jobs}
         return {key: record for key, record in self.stored.items() if key not in self.known}
 
     def check_records(self, rows: list[compare.Row], wanted: dict[str, compare.Wanted]) -> list[compare.Row]:
-        """Find the records that are out of date. Return the rows, with a refusal for each run that cannot be recorded."""
+        """Find the records that are out of date. Return the rows, with refusals if ZooKeeper rejects our login.
+
+        A user without a login, such as a team member, cannot get one, and must still be able to deploy.
+        """
         for key in (
             row.key for row in rows if (row.kind, row.state) == ("job", compare.SAME) and row.key in self.known
         ):
@@ -99,11 +106,13 @@ class Cluster:
                 self.unwritten[key] = record
         writing = {row.key for row in rows if (row.kind, row.state) == ("job", compare.CREATE)}
         writing |= {row.key for row in rows if row.state == compare.REMOVE and row.key in self.stored}
-        if not (writing or self.unwritten) or not (obstacle := self.store.find_obstacle()):
+        if not self.obstacle:
             return rows
-        self.notes += [f"{key}: its run cannot be recorded, because {obstacle}" for key in self.unwritten]
-        self.unwritten, why = {}, f"its record cannot be written, because {obstacle}"
-        return [row._replace(state=compare.REFUSED, why=why) if row.key in writing else row for row in rows]
+        refused = writing if self.store.login else set()
+        for key in sorted({*writing, *self.unwritten} - refused):
+            self.notes.append(f"{key} will run again once the scheduler has forgotten it, because {self.obstacle}")
+        self.unwritten, why = {}, f"its record cannot be written, because {self.obstacle}"
+        return [row._replace(state=compare.REFUSED, why=why) if row.key in refused else row for row in rows]
 
     def look(self, jobs: dict[str, Plain], removes: bool = False) -> compare.Seen:
         """Return what the cluster has. Jobs are those of the files."""
@@ -284,6 +293,8 @@ class Cluster:
         unwanted = [key for key, row in rows.items() if "/" in key and key not in wanted and row.state != compare.LEFT]
         idle = [key for key in remove if not any(within(job, [key]) for job in unwanted)]
         self.notes += [f"jobs_remove: there is nothing to remove below {key}" for key in idle]
+        for step in steps.values() if self.obstacle else ():
+            step["digest"] = ""  # so that apply.py records nothing
         return [*rows.values()], {f"{step['kind']} {key}": step for key, step in steps.items()}
 
     def is_forgotten(self, row: compare.Row) -> bool:

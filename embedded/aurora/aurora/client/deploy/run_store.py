@@ -18,7 +18,7 @@ from . import runs
 
 SUFFIX = "@runs"  # no role has such a name, so no service is announced there
 ANSWER = 30  # seconds
-NO_ZOOKEEPER = "clusters.json has no zk and scheduler_zk_path. Run this on a devtools machine"
+NO_ZOOKEEPER = "clusters.json has no zk and scheduler_zk_path. To record it, run this on a devtools machine"
 NO_LOGIN = "ZooKeeper accepts no login of this user. Run aurora.cluster.devtools, and run this with become"
 Plain = dict[str, Any]
 
@@ -28,7 +28,7 @@ class RunStore:
 
     def __init__(self, cluster: str, login: str = "") -> None:
         self.hosts, election = find_zookeeper(find_entry(cluster))
-        self.root, self.login = election.rstrip("/") + SUFFIX, login
+        self.root, self.login = election.rstrip("/") + SUFFIX, login if self.hosts else ""
 
     def path(self, key: str) -> str:
         return f"{self.root}/{key.replace('/', ':')}"
