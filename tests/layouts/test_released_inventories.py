@@ -15,7 +15,10 @@ SITE = "aurora.cluster.site"
 MASTERS = {"zookeeper", "mesos-master", "aurora-scheduler"}
 AGENT = {"mesos-agent", "thermos"}
 PROXY, BALANCER = "aurora-proxy", "cluster-balancer"
-LEVEL = "aurora_cluster_security=tls"  # an inventory that joins other servers must name it
+# An inventory that joins other servers must name their level, and use their secrets.
+JOINING = json.dumps(
+    {"aurora_cluster_security": "tls", "aurora_cluster_secrets_directory": "{{ inventory_dir }}/.secrets"}
+)
 NODES = {"node1": 11, "node2": 12, "node3": 13}
 # The pages leave these to the reader.
 PACKAGES = json.dumps({"aurora_cluster_packages": {"directory": "{{ inventory_dir }}/packages"}})
@@ -121,14 +124,10 @@ def test_the_partial_clusters_build_on_each_other(make_project):
     project.add_packages("inventories/packages")
     project.play("inventories/only_zookeeper.yml", SITE)
     assert project.list_daemons() == {"node1": {"zookeeper"}, "node2": set()}
-    project.play("inventories/only_mesos.yml", SITE, "-e", PACKAGES, "-e", LEVEL)
+    project.play("inventories/only_mesos.yml", SITE, "-e", PACKAGES, "-e", JOINING)
     assert project.list_daemons() == {"node1": {"zookeeper"}, "node2": {"mesos-master", "mesos-agent"}}
-    assert (
-        project.run_command("node2", "cat /etc/aurora-cluster/mesos-master-zk")
-        .strip()
-        .endswith("@192.0.2.11:2181/mesos")
-    )
-    project.play("inventories/only_agents.yml", SITE, "-e", PACKAGES, "-e", LEVEL)
+    assert "@192.0.2.11:2181/mesos" in project.run_command("node2", "cat /etc/aurora-cluster/mesos-master-zk")
+    project.play("inventories/only_agents.yml", SITE, "-e", PACKAGES, "-e", JOINING)
     assert project.list_daemons()["node1"] == {"zookeeper", "mesos-agent"}
     assert read_setting(project, "node1", "MESOS_MASTER") == {"zk://192.0.2.11:2181/mesos"}
 

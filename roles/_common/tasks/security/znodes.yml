@@ -3,7 +3,7 @@
 # those from a time of other passwords. That password stays on the machine of the server.
 - name: "Protect the cluster's znodes with ACLs: {{ _common_znodes.values() | flatten | join(', ') }}"
   aurora.cluster.zookeeper_acl:
-    servers: "{{ ([inventory_hostname] if _common_znodes_administrator else groups['zookeeper']) | aurora.cluster.zk_endpoints(hostvars) }}"
+    servers: "{{ ([inventory_hostname] if _common_znodes_administrator else groups['zookeeper'] | default([])) | aurora.cluster.zk_endpoints(hostvars) }}"
     nodes: "{{ _common_znodes }}"
     # Where services are announced (docs/announcing.md).
     creators: "{{ {'/aurora': 'executors'} if 'aurora' in _common_znodes else {} }}"
