@@ -21,6 +21,7 @@ USERS = {
     "backup_schedule": ("backup_schedule",),
     "import_timeout": ("import_jobs", "replace_scheduler"),
     "machines": ("drain", "undrain", "remove"),
+    "rotate_over_tasks": ("rotate", "restore"),
     "status_timeout": ("status", "state", "collect"),
 }
 
