@@ -54,10 +54,10 @@
     - name: Name the directories that the backup leaves out
       ansible.builtin.debug:
         msg: "The backup leaves out the directories of job roles, so save them separately: {{ item.directories | join(', ') }}"
-      loop: "{{ __agent | aurora.cluster.agent_names(hostvars) | aurora.cluster._agent_directories(__agent, hostvars) }}"
+      loop: "{{ __first_agent | aurora.cluster.agent_names(hostvars) | aurora.cluster._agent_directories(__first_agent, hostvars) }}"
       loop_control: {label: directories}
       vars:
-        __agent: "{{ (groups['mesos_slave'] | default([]))[:1] }}" # each agent gives the directories of all
+        __first_agent: "{{ (groups['mesos_slave'] | default([]))[:1] }}" # each agent gives the directories of all
       run_once: true
 
     - name: Unlock the cluster
