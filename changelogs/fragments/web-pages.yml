@@ -13,4 +13,6 @@ bugfixes:
   - >-
     observer - a program that fetches ``/file/…`` or ``/logs/…`` gets the whole file. It got only the last 256 KiB, or a page. Each file has a link to download it.
   - observer - the page of a log follows it across rotations, marks each gap, and says if earlier output is not shown.
-  - observer - a process is ``LOST`` if its task has ended without a record of the process's end, as after a kill for memory. It stayed ``RUNNING``.
+  - >-
+    observer - a process is ``LOST`` if its task has ended without a record of the process's end, as after a kill for memory.
+    It stayed ``RUNNING``.
