@@ -66,7 +66,9 @@ def test_clusterd_comes_from_the_repository_for_the_system(role, given, suite):
 def test_a_release_is_a_package_of_java_with_what_its_pages_need():
     given = {"aurora_scheduler_release": "0.25.0", "aurora_scheduler_install_method": "package", "hostvars": {}}
     assert value("aurora_scheduler", "__aurora_scheduler_kind", **given) == "java"
+    given |= {"_common_tls": True, "_common_held_back": []}
     assert value("aurora_scheduler", "__aurora_scheduler_dependencies", **given) == [
+        "nginx",
         "default-jre-headless",
         "libjaxb-api-java",
     ]
