@@ -49,14 +49,20 @@ def _is_working_elsewhere(name: str, seen: Mapping[str, Any], hostvars: Hostvars
     return any(name in answer.get("agents", []) for answer in answers)
 
 
-def find_copies(machines: list[str], hostvars: Hostvars, groups: Groups) -> dict[str, str]:
-    """Return machine -> refusal of each machine whose deployed name is not its own, but that of another machine's agent."""
+def _find_renamed(machines: list[str], hostvars: Hostvars) -> dict[str, dict[str, Any]]:
+    """Return machine -> look of each agent whose deployed name is not that of the inventory."""
     renamed = {}
     for machine in (machine for machine in machines if machine in hostvars):
         seen = _find_raw_look(hostvars, machine, AGENT)
         deployed = (seen.get("settings") or {}).get("hostname")
         if deployed and deployed != seen["wanted"].get("hostname"):
             renamed[machine] = seen
+    return renamed
+
+
+def find_copies(machines: list[str], hostvars: Hostvars, groups: Groups) -> dict[str, str]:
+    """Return machine -> refusal of each machine whose deployed name is not its own, but that of another machine's agent."""
+    renamed = _find_renamed(machines, hostvars)
     owners, found = _list_owners(hostvars, groups) if renamed else {}, {}
     for machine, seen in renamed.items():
         name = seen["settings"]["hostname"]
@@ -76,6 +82,21 @@ def find_unprepared_copies(machines: list[str], hostvars: Hostvars, groups: Grou
     return {
         machine: why for machine, why in copies.items() if find_look(hostvars[machine], AGENT)["state"] is not False
     }
+
+
+def find_taken_names(machines: list[str], hostvars: Hostvars) -> dict[str, str]:
+    """Return machine -> refusal of each machine that would get a name before its agent gives it up. A drain could not tell the two apart."""
+    renamed, found = _find_renamed(machines, hostvars), {}
+    holders = {seen["settings"]["hostname"]: machine for machine, seen in renamed.items() if seen.get("member")}
+    for machine in machines if holders else ():
+        seen = _find_raw_look(hostvars, machine, AGENT)
+        name = seen["wanted"].get("hostname")
+        if name in holders and (machine in renamed or not seen.get("settings")):
+            found[machine] = (
+                f"the agent on {holders[name]} still has the name {name}. Set mesos_slave_hostname of {machine} to an unused name, "
+                f"and run aurora.cluster.reconfigure. Then set it to {name}, and run that again."
+            )
+    return found
 
 
 def select_agents(machines: list[str], hostvars: Any) -> list[str]:

@@ -76,11 +76,24 @@ def test_after_the_advice_the_copy_starts_without_a_drain():
     [
         pytest.param({"active": ["old"], "a": look("old", "a")}, id="running"),
         pytest.param({"a": look("old", "a", runs=False)}, id="stopped"),
-        pytest.param({"a": look("old", "b"), "b": look("b", "old")}, id="two machines swap their names"),
-        pytest.param({"a": look("old", "a"), "old": look(None, "old", False, False)}, id="a new machine gets its name"),
+        pytest.param({"a": look("old", "a"), "b": look("b", "unused")}, id="beside another"),
     ],
 )
 def test_a_renamed_agent_is_no_copy(cluster):
     hostvars, groups = make_cluster(**cluster)
     assert plan(hostvars, groups, "reconfigure")["a"]["turn"] == "renew"
     assert FILTERS["agent_names"](["a"], hostvars) == ["old"]
+
+
+@pytest.mark.parametrize(
+    "taker",
+    [
+        pytest.param(look("b", "old"), id="two machines swap their names"),
+        pytest.param(look(None, "old", False, False), id="a new machine gets the name"),
+    ],
+)
+def test_two_agents_never_have_one_name_in_the_middle_of_a_run(taker):
+    hostvars, groups = make_cluster(a=look("old", "b"), b=taker)
+    rows = plan(hostvars, groups, "reconfigure")
+    assert (rows["b"]["state"], "the agent on a still has the name old" in rows["b"]["reason"]) == ("refused", True)
+    assert "clone" not in rows["a"]["reason"]
