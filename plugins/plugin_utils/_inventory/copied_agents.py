@@ -8,7 +8,7 @@ import shlex
 from collections.abc import Mapping
 from typing import Any
 
-from ansible.errors import AnsibleFilterError
+from ansible.errors import AnsibleError
 
 from .endpoints import Groups, Hostvars, agent_names
 from .looks import find_look
@@ -103,5 +103,5 @@ def select_agents(machines: list[str], hostvars: Any) -> list[str]:
     """The filter agent_names: return the names by which a task selects the machines' agents. Refuse a name that would select another machine's."""
     if known := [machine for machine in machines if machine in hostvars]:
         for machine, refusal in find_copies(known, hostvars, hostvars[known[0]].get("groups", {})).items():
-            raise AnsibleFilterError(f"Cannot select the agent of {machine}: {refusal}")
+            raise AnsibleError(f"Cannot select the agent of {machine}: {refusal}")
     return agent_names(machines, hostvars)

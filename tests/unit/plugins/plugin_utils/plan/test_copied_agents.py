@@ -4,7 +4,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible.errors import AnsibleFilterError
+from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.plugin_utils._filters import FilterModule
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import cluster_plan
 from members import member
@@ -53,7 +53,7 @@ def test_a_copy_is_refused_wherever_its_original_is(others):
     for operation in ("", "reconfigure", "secure"):
         row = plan(hostvars, groups, operation)["copy"]
         assert (row["state"], row["turn"], ADVICE in row["reason"]) == ("refused", "", True), row
-    with pytest.raises(AnsibleFilterError, match="agent of copy: its settings have the name first"):
+    with pytest.raises(AnsibleError, match="agent of copy: its settings have the name first"):
         FILTERS["agent_names"](["copy"], hostvars)
 
 
@@ -67,7 +67,7 @@ def test_after_the_advice_the_copy_starts_without_a_drain():
     copy = look("first", "copy", runs=False, has_id=False)
     hostvars, groups = make_cluster(["first"], first=look("first", "first"), copy=copy)
     assert [plan(hostvars, groups, operation)["copy"]["turn"] for operation in ("", "reconfigure")] == ["start"] * 2
-    with pytest.raises(AnsibleFilterError):
+    with pytest.raises(AnsibleError):
         FILTERS["agent_names"](["copy"], hostvars)
 
 
