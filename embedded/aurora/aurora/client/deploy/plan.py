@@ -89,7 +89,7 @@ class Cluster:
             self.known.setdefault(path_of(task["assignedTask"]["task"]["job"]), []).append(task)
         if keys or removes:
             self.stored, self.obstacle = self.store.read(), self.store.find_obstacle()
-        if self.obstacle and not self.store.login:  # so that jobs_remove leaves the records alone
+        if self.obstacle and not self.store.login:  # so that jobs_remove keeps the records
             self.stored = {key: record for key, record in self.stored.items() if key in jobs}
         return {key: record for key, record in self.stored.items() if key not in self.known}
 

@@ -63,7 +63,7 @@ def make_record(digest: str, tasks: list[Plain], old: Plain) -> Plain:
         return old  # the scheduler has forgotten some instances, and the failed one may be among them
     statuses = {task["status"] for task in last}
     end = FAILED if "FAILED" in statuses else FINISHED if statuses == {"FINISHED"} else UNKNOWN
-    if statuses <= {*WAITING}:  # if these are killed, the scheduler forgets them at once
+    if statuses <= {*WAITING}:  # if these are killed, the scheduler forgets them immediately
         end = PENDING
     return {"digest": digest, "started": started, "instances": len(last), "end": end}
 
