@@ -54,7 +54,7 @@
     - name: Name the directories that the backup leaves out
       ansible.builtin.debug:
         msg: "The backup leaves out the directories of job roles, so save them separately: {{ item.directories | join(', ') }}"
-      loop: "{{ __first_agent | aurora.cluster.agent_names(hostvars) | aurora.cluster._agent_directories(__first_agent, hostvars) }}"
+      loop: "{{ none | aurora.cluster._agent_directories(__first_agent, hostvars) }}"
       loop_control: {label: directories}
       vars:
         __first_agent: "{{ (groups['mesos_slave'] | default([]))[:1] }}" # each agent gives the directories of all

@@ -16,8 +16,12 @@ SETTINGS = "/etc/default/mesos-agent-cluster"
 @pytest.mark.operation
 @pytest.mark.xdist_group("a cloned agent")
 @pytest.mark.parametrize("cluster", [Layout("three of each", security="none")], indirect=True, ids=str)
-def test_a_clone_is_refused_until_it_is_a_new_agent(cluster):
+def test_a_clone_is_refused_until_it_is_a_new_agent(cluster, tmp_path):
     assert cluster.play("site", Run()).returncode == 0
+    cluster.run_command("one", f"sed -i /^MESOS_HOSTNAME=/s/one/three/ {SETTINGS}")
+    done = cluster.play("backup", Run(), "-e", f"backup_directory={tmp_path}")  # it selects no agent
+    assert done.returncode == 0, done.stdout[-3000:] + done.stderr
+    cluster.run_command("one", f"sed -i /^MESOS_HOSTNAME=/s/three/one/ {SETTINGS}")
     cluster.run_command("three", f"sed -i /^MESOS_HOSTNAME=/s/three/one/ {SETTINGS}")
     for playbook, *options in (["remove", "-e", "machines=three"], ["reconfigure"], ["site"]):
         done = cluster.play(playbook, Run(), *options)

@@ -58,9 +58,12 @@ class AgentDirectories(TypedDict):
 
 
 def list_agent_directories(
-    agents: list[str], machines: list[str], hostvars: Mapping[str, Any]
+    agents: list[str] | None, machines: list[str], hostvars: Mapping[str, Any]
 ) -> list[AgentDirectories]:
-    """The filter _agent_directories: return where tasks on these agents may have files. That includes copies of other agents' directories."""
+    """The filter _agent_directories: return where tasks on these agents may have files. That includes copies of other agents' directories.
+
+    None means the agents of all these machines.
+    """
     try:
         roles = read(hostvars[machines[0]], "aurora_cluster_job_roles") if machines else {}
     except AnsibleError:  # a drain or a backup does not depend on the roles, or on the vault with their secrets
@@ -72,7 +75,8 @@ def list_agent_directories(
     if not paths:
         return []
     named = zip(machines, agent_names(machines, hostvars))
-    return [{"machine": machine, "agent": agent, "directories": paths} for machine, agent in named if agent in agents]
+    chosen = [(machine, agent) for machine, agent in named if agents is None or agent in agents]
+    return [{"machine": machine, "agent": agent, "directories": paths} for machine, agent in chosen]
 
 
 def describe_for_agent(roles: Roles, logins: Mapping[str, str], secured: bool, machine: str = "") -> dict[str, Any]:
