@@ -127,6 +127,7 @@ def test_a_scheduler_listens_on_the_first_ipv4_address(run, address, told):
 
 
 FLAGS = "{{ __aurora_scheduler_executor.thermos_executor_flags }}"
+ANNOUNCER = "--announcer-ensemble=zk:2181 --announcer-zookeeper-auth-config=/etc/aurora-cluster/aurora-executor-zookeeper.json"
 BROUGHT = {"mesos_slave_images": "executor", "mesos_slave_options": {"docker_registry": "/srv/my images"}}
 
 
@@ -136,8 +137,8 @@ BROUGHT = {"mesos_slave_images": "executor", "mesos_slave_options": {"docker_reg
         ("devtools", {}, "none"),
         ("devtools", {"mesos_slave_images": "mesos"}, "mesos"),
         ("devtools", {"mesos_slave_options": {"image_providers": "docker"}}, ""),
-        ("aurora_scheduler", {}, "--announcer-ensemble=zk:2181"),
-        ("aurora_scheduler", BROUGHT, "--announcer-ensemble=zk:2181 --images --image-registry='/srv/my images'"),
+        ("aurora_scheduler", {}, ANNOUNCER),
+        ("aurora_scheduler", BROUGHT, f"{ANNOUNCER} --images --image-registry='/srv/my images'"),
     ],
 )
 def test_clients_and_executors_are_told_how_agents_run_images(run, role, agents, told):
