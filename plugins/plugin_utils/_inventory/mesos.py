@@ -41,7 +41,7 @@ DISTRIBUTIONS = {
     DEFAULT: Distribution(
         title="Mesos 1.11",
         package="mesos",
-        version="1.11.0-7",
+        version="1.11.0-8",
         programs="/usr/sbin",
         library="mesos",
     ),

@@ -9,7 +9,7 @@
   is: the name of a Debian package
 - variables: ["*_package_version"]
   value: "[0-9*][A-Za-z0-9.+:~*-]*"
-  is: a Debian package version, such as 1.11.0-7, or a pattern, such as 1.11.*
+  is: a Debian package version, such as 1.11.0-8, or a pattern, such as 1.11.*
 - variables: ["*_package_dependencies"]
   value: "[a-z0-9][a-z0-9+.:-]+([=/]\\S+)?"
   is: the name of a Debian package, or a name and a version, such as nginx=1.22.*
