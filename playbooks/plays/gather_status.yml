@@ -71,8 +71,14 @@
   become: true
   vars: {_run_only_looks: true}
   tasks:
+    # Ansible evaluates the keywords of an include in its main process, where each time would read all machines' variables.
+    - name: Read the time limit once
+      ansible.builtin.set_fact:
+        __aurora_cluster_limit: *limit
+      run_once: true
+
     - name: Ask the machine
-      timeout: *limit
+      timeout: "{{ __aurora_cluster_limit }}"
       block:
         - name: Gather facts about the machine's components
           ansible.builtin.include_role:
