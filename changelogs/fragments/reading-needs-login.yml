@@ -10,4 +10,5 @@ security_fixes:
   - aurora_scheduler - ``rotate`` made the embedded scheduler's jobs readable for everybody who can reach ZooKeeper. It no longer does, and the scheduler
     hides them again at its next start.
   - zookeeper - the data directories of a secured cluster have the mode 0750. Every task on a server's machine could read the embedded scheduler's jobs there.
+  - executor - the files that ``Unpack`` packs are no longer on a command line, where other tasks could read them while a task started.
   - The daemons of ``make demo`` need a login, so other users of the computer can no longer run programs as you.

@@ -11,13 +11,13 @@ import shlex
 from typing import Any
 
 from ..common.archive_command import COMMAND
+from ..common.packed_command import PACKED
 from .exit_codes import BAD_PARAMETER, Exit
-from .job_files.packed_text import EXTRACT
 
 Plain = dict[str, Any]
 MARK = "aurora-job-run"  # the key of the metadata by which a copy is known
 PROCESS = "aurora-run"
-UNPACK = re.compile(rf"{COMMAND} .*|(mkdir -p (.+) && cd \2 && )?echo [\w+/=]*{re.escape(EXTRACT)}", re.DOTALL)
+UNPACK = re.compile(rf"{COMMAND} .*|{PACKED.pattern}", re.DOTALL)
 PORT = re.compile(r"\{\{thermos\.ports\[([^{}]+)\]\}\}")
 # The executor starts a process again if a signal has ended it. The command must not run twice.
 ONCE = f"[ ! -e .{PROCESS} ] && : >.{PROCESS} || exit 1; "

@@ -8,8 +8,8 @@ import re
 import zlib
 from typing import Any
 
-# With -m, files get the present time. Browsers would take a changed file with a fixed time for the file that they have.
-EXTRACT = " | base64 -d | tar -xzmf -"
+from ...common.packed_command import EXTRACT
+
 ARCHIVE = re.compile(rf"(?<=echo )H4sI[A-Za-z0-9+/=]+(?={re.escape(EXTRACT)})")
 MOST_BYTES = 16 * 2**20  # anybody may have written the job
 
