@@ -14,13 +14,9 @@
         host: "{{ inventory_hostname }}"
         members: "{{ __own_groups | aurora.cluster.cluster_members(hostvars) }}"
         znodes: "{{ __znodes if groups['zookeeper'] | default([]) else {} }}"
-        data: "{{ __data | select if 'zookeeper' in group_names else [] }}"
         open_reading: "{{ 'aurora_scheduler_open_reading' | aurora.cluster._read }}"
       vars:
         __own_groups: "{{ dict(group_names | product([[inventory_hostname]])) }}" # a machine examines only its own daemons
-        __data:
-          - "{{ hostvars | aurora.cluster.setting(groups, 'zookeeper_data_dir', inventory_hostname) }}"
-          - "{{ hostvars | aurora.cluster.setting(groups, 'zookeeper_data_log_dir', inventory_hostname) }}"
         __znodes:
           mesos: ["{{ groups | aurora.cluster.mesos_zk(hostvars) | regex_replace('^zk://[^/]*', '') }}"]
           aurora:

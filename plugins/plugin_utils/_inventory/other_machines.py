@@ -72,7 +72,10 @@ def list_wiped_hosts(hosts: list[str], hostvars: Hostvars, here: str, asked_here
 
 def list_audit_remarks(hosts: list[str], hostvars: Hostvars) -> list[str]:
     """The filter _audit_remarks: return the remarks of each machine's security report, after the machine's name."""
-    return [f"{host}: {remark}" for host in hosts for remark in hostvars[host]["__report"]["remarks"]]
+    remarks = [f"{host}: {remark}" for host in hosts for remark in hostvars[host]["__report"]["remarks"]]
+    if any("mesos_slave" in hostvars[host].get("group_names", ()) for host in hosts):
+        remarks.append("Every task sees the command lines of the other tasks on its agent.")
+    return remarks
 
 
 def find_answering(hosts: list[str], hostvars: Hostvars, result: str) -> str:
