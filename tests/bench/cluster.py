@@ -195,6 +195,8 @@ class Bench:
         if done.returncode:
             raise SystemExit(done.stdout[-5000:] + done.stderr[-2000:])
         calls = self.calls.read_text().split()
+        if "site.yml" in playbooks and "module" not in calls:
+            raise SystemExit("No module call was counted. Adapt COUNTER to the command of this ansible-core.")
         steps = len(re.findall(r"^(?:PLAY|TASK) \[", done.stdout, re.MULTILINE))
         return Run(
             seconds, calls.count("module"), len(calls), read_cores() - cores, steps, read_processor_time() - used

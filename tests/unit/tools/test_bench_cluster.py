@@ -62,3 +62,18 @@ def test_the_counter_tells_modules_from_other_calls(program: ModuleType, tmp_pat
     for command in ("/bin/sh -c '/usr/bin/python3 && sleep 0'", "/bin/sh -c 'dpkg-query python3\n && sleep 0'"):
         assert subprocess.check_output([counter, "one", command], text=True) == f"one {command}\n"
     assert calls.read_text().split() == ["module", "other"]
+
+
+def test_a_deployment_without_a_counted_module_call_fails(
+    program: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    bench = Mock(calls=tmp_path / "calls", inventories=[])
+
+    def run(*_words, **_options):
+        bench.calls.write_text("other\n")
+        return Mock(returncode=0, stdout="")
+
+    monkeypatch.setattr(program.subprocess, "run", run)
+    with pytest.raises(SystemExit, match="No module call was counted"):
+        program.Bench.play(bench, "site.yml")
+    assert program.Bench.play(bench, "playbooks/provision.yml").ssh_calls == 1
