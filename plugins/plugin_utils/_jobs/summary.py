@@ -36,6 +36,17 @@ def plan_lines(rows: list[dict], about: dict) -> list[str]:
     return [*lines, *([""] if notes else []), *(f"Note: {note}" for note in notes)]
 
 
+def note_serial_updates(rows: list[dict], at_once: int) -> list[str]:
+    """Return the plan's note for several services that will wait for each other."""
+    count = sum(row["kind"] == "service" and row["state"] == "update" for row in rows)
+    if count < 2 or at_once != 1:
+        return []
+    return [
+        f"{count} services will be updated one after another, which limits the harm of a bad change. "
+        f"To update them together, add -e jobs_at_once={count}"
+    ]
+
+
 def progress_line(steps: dict[str, dict]) -> str:
     """Return '3 of 7 done; service www-data/prod/web: 1 of 2 tasks run'."""
     shown = {step: at for step, at in steps.items() if at["status"] == "going" or at["said"].startswith("waiting")}
