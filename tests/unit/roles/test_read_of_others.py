@@ -127,7 +127,9 @@ def test_a_scheduler_listens_on_the_first_ipv4_address(run, address, told):
 
 
 FLAGS = "{{ __aurora_scheduler_executor.thermos_executor_flags }}"
-ANNOUNCER = "--announcer-ensemble=zk:2181 --announcer-zookeeper-auth-config=/etc/aurora-cluster/aurora-executor-zookeeper.json"
+ANNOUNCER = (
+    "--announcer-ensemble=zk:2181 --announcer-zookeeper-auth-config=/etc/aurora-cluster/aurora-executor-zookeeper.json"
+)
 BROUGHT = {"mesos_slave_images": "executor", "mesos_slave_options": {"docker_registry": "/srv/my images"}}
 
 
