@@ -7,6 +7,7 @@
 
 - name: Query every machine
   ansible.builtin.import_playbook: plays/gather_status.yml
+  vars: {_run_only_daemons: true}
 
 - name: Check that at least one machine is reachable
   hosts: localhost,all

@@ -1,6 +1,7 @@
 ---
 # Imported by playbooks that report the state of the cluster. It continues without machines that do not answer.
 # With `_run_timeout`, a machine that needs more seconds for a task is asked nothing more.
+# With `_run_only_daemons`, the routes and the ACLs are left out.
 - name: Find how the running cluster is secured
   ansible.builtin.import_playbook: hold_back.yml
 
@@ -52,7 +53,7 @@
             members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
           register: __aurora_cluster_routes
           ignore_errors: "{{ _run_timeout is defined }}"
-          when: __aurora_cluster_state is not failed and hostvars | aurora.cluster._routes(groups) | length > 0
+          when: _run_only_daemons is undefined and __aurora_cluster_state is not failed and hostvars | aurora.cluster._routes(groups) | length > 0
 
         - name: Continue without a machine that does not answer
           ansible.builtin.import_tasks: tasks/no_answer.yml
@@ -90,7 +91,7 @@
       rescue: *no_answer
 
 - name: Compare the ACLs in ZooKeeper
-  hosts: "{{ query('aurora.cluster.plan', 'acls') }}"
+  hosts: "{{ query('aurora.cluster.plan', 'acls') if _run_only_daemons is undefined else 'all:!all' }}"
   gather_facts: false
   strategy: ansible.builtin.linear
   become: true

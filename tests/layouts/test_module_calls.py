@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The module calls of the cluster that tests/bench/cluster.py measures. test_playbooks.py holds those of a smaller cluster in CI."""
+"""The module calls of the clusters that tests/bench measures. test_playbooks.py holds those of a smaller cluster in CI."""
 
 from __future__ import annotations
 
@@ -10,7 +10,9 @@ from pathlib import Path
 import pytest
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import default
 from deb_files import make_deb
+from layouts.inventories import Layout
 from layouts.pretend import Machines
+from layouts.runs import Run
 
 GROUPS = {
     "zookeeper": ["zookeeper1"],
@@ -28,6 +30,7 @@ PACKAGES = {
     "aurora-tools": "devtools_package_version",
 }
 FIRST_CALLS, UNCHANGED_CALLS = 79, 14
+OPERATION_CALLS = {"plan": 6, "status": 11, "site": 8, "backup": 26}
 
 
 @pytest.fixture
@@ -64,3 +67,15 @@ def test_six_machines_with_the_defaults(machines: Machines) -> None:
         assert done.returncode == 0, done.stdout[-3000:] + done.stderr
         calls = machines.count_module_calls()
         assert calls.total() == wanted, calls
+
+
+@pytest.mark.operation
+@pytest.mark.parametrize("cluster", [Layout("three of each", security="tls")], indirect=True, ids=str)
+def test_three_machines_with_all_components(cluster) -> None:
+    assert cluster.play("site", Run()).returncode == 0
+    counted = {}
+    for playbook in OPERATION_CALLS:
+        done = cluster.play(playbook, Run())
+        assert done.returncode == 0, done.stdout[-3000:] + done.stderr
+        counted[playbook] = cluster.machines.count_module_calls()
+    assert {playbook: calls.total() for playbook, calls in counted.items()} == OPERATION_CALLS, counted

@@ -52,6 +52,18 @@ def test_status_names_the_machine_and_asks_it_nothing_more(cluster, machine, mod
     assert cluster.run_command(machine, "cat /etc/asked").split() == [module]
 
 
+def test_a_component_that_hangs_hides_no_other(cluster):
+    slow = slow_down(cluster, "one", "nothing")
+    myid = "/var/lib/zookeeper/myid"
+    cluster.run_command("one", f"mv {myid} /etc/myid; mkfifo {myid}; systemctl stop aurora-scheduler")
+    try:
+        done = cluster.play("status", slow)
+    finally:
+        cluster.run_command("one", f": 3<>{myid}; mv /etc/myid {myid}; systemctl start aurora-scheduler")
+    said = "- one: the inspection of zookeeper hangs, so that state is unknown; aurora-scheduler is stopped"
+    assert (done.returncode, said in done.stdout) == (2, True), done.stdout[-4000:]
+
+
 @pytest.mark.parametrize(
     ("machine", "module", "reports"),
     [("one", "machine_info", 1), ("one", "machine_report", 1), ("one", "zookeeper_nodes", 2)],

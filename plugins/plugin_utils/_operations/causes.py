@@ -228,6 +228,11 @@ def find_faults(
             tried.pop(host, None)
     faults += find_cuts(tried, answers)
     out = {fault.host for fault in faults}
+    for host in hosts:
+        if hanging := raw(hostvars, host).get("_common_machine", {}).get("hanging"):
+            faults.append(
+                Fault(host, Kind.SILENT, f"the inspection of {join_names(hanging)} hangs, so that state is unknown")
+            )
     for component, seen_by_host in looks.items():
         for host, seen in seen_by_host.items():
             if host in out:

@@ -41,6 +41,7 @@ class Kind(IntEnum):
 SYMPTOMS = (Kind.DIFFERS, Kind.FAILS, Kind.IDLE)
 # These explain no other fault of their machine, and no other fault explains them.
 SEPARATE = (
+    Kind.SILENT,
     Kind.REMOVED,
     Kind.GONE,
     Kind.BLOCKED,

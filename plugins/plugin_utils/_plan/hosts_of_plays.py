@@ -42,7 +42,8 @@ def unseen(
     """Return host -> components that still need inspection: the host's own components, and all ensembles if it may be a leaving member."""
     found = {}
     for host in hosts:
-        seen = _asked(raw(hostvars, host)).get("ansible_facts", {})
+        answer = _asked(raw(hostvars, host))
+        seen = [*answer.get("ansible_facts", {}), *(f"aurora_cluster_{name}" for name in answer.get("hanging", []))]
         everywhere = operation == "resize" or host in groups.get(LEAVING, [])
         own = [component for component in COMPONENTS if host in groups.get(component, [])]
         # An ensemble that is not in the inventory neither gains nor loses members.
