@@ -1,15 +1,22 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The job that `aurora job run` makes. test_members.py runs such jobs."""
 
+import io
 import json
+import os
 import random
 import subprocess
+import sys
+from types import SimpleNamespace
 
 import pytest
 from aurora.client import copies
+from aurora.client.commands import runs
 from aurora.client.exit_codes import Exit
+from aurora.client.observers import Observer
 from aurora.common.archive_command import Archive
 from aurora.executor import job as executor
+from aurora.observer import files
 from test_commands import KEY, ok, run, world  # noqa: F401 - fixtures
 from test_many_jobs import many, service  # noqa: F401
 
@@ -69,15 +76,35 @@ def test_in_a_job_that_ends_the_command_waits_for_all_but_daemons():
     assert list_orders(read_copy(config, "migrate", "proxy")) == {"migrate<COMMAND"}
 
 
-def test_any_words_reach_the_program(tmp_path):
+@pytest.mark.parametrize("program", ["bash", "sh"])  # an image need not have bash
+def test_any_words_reach_the_program(tmp_path, program):
     pieces = ["{", "}", "{{mesos.instance}}", "{{thermos.ports[a]}}", *"'\"\\$` \n;*~#!-ü", "$(id)", "a=b"]
     chance = random.Random(1)
     words = ["".join(chance.choices(pieces, k=chance.randrange(6))) for _word in range(500)]
     (process,) = read_copy(make_config({"serve": {}}), words=["printf", r"%s\0", *words]).task.processes
-    shell = ["bash", "-c", process.cmdline]
+    shell = [program, "-c", process.cmdline]
     first, again = (subprocess.run(shell, cwd=tmp_path, capture_output=True, check=False) for _run in range(2))
     assert first.stdout.decode().split("\0")[:-1] == words
     assert (again.returncode, again.stdout) == (1, b"")
+
+
+@pytest.mark.parametrize("exact", [True, False])
+def test_output_that_an_old_observer_has_changed_is_not_passed_on(tmp_path, monkeypatch, exact):
+    def ask(_observer, *parts, offset=0, length=0, **_ignored):
+        if parts[0] == "j":
+            return {"start_time": 1, "return_code": 0}
+        path = tmp_path / parts[-1]
+        return files.chunk(os.open(path, os.O_RDONLY), offset, length, exact) if path.exists() else None
+
+    (tmp_path / "stdout").write_bytes(b"PGDMP\xff")
+    monkeypatch.setattr(Observer, "__init__", lambda self, *_place: vars(self).update(host="agent", url="url"))
+    monkeypatch.setattr(Observer, "ask", ask)
+    monkeypatch.setattr(sys, "stdout", io.StringIO())
+    command = SimpleNamespace(cluster="example", api=SimpleNamespace(leader=str))
+    output = runs.Output(command, {"assignedTask": {"taskId": "t", "slaveHost": "agent"}})
+    output.finish(0)
+    assert sys.stdout.getvalue() == ("PGDMP\udcff" if exact else "")
+    assert ("is too old for binary output" in str(output.error)) != exact
 
 
 def test_a_job_of_another_executor_is_refused():
@@ -90,6 +117,7 @@ def test_a_job_of_another_executor_is_refused():
     [
         ([KEY, "ls", "-v"], "Write -- right before the command"),
         ([KEY, "ls", "--", "x"], "Write -- right before the command"),
+        ([KEY, "--", "-l"], "Write -- right before the command"),
         ([KEY, "--"], "required: COMMAND"),
         ([KEY, "--with=migrate", "--", "ls"], "the job has no process migrate; its processes: "),
         ([f"{KEY}x", "--", "ls"], "has no task to copy"),

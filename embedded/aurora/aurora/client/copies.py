@@ -29,7 +29,7 @@ def is_copy(config: Plain) -> bool:
 
 def make_process(words: list[str]) -> Plain:
     # The quotes after each brace keep the executor from replacing {{mesos.instance}} and its like.
-    cmdline = f"{ONCE}exec -- " + shlex.join(words).replace("{", "{''")
+    cmdline = f"{ONCE}exec " + shlex.join(words).replace("{", "{''")
     logger = {"destination": "file", "mode": "standard"}  # the client reads these files, whatever the agent's default
     return {"name": PROCESS, "cmdline": cmdline, "max_failures": 1, "min_duration": 1, "logger": logger}
 

@@ -30,7 +30,7 @@ def read_words(command: Command) -> list[str]:
     """Return the words after the first --. argparse would drop a second one, and take -v for its own without any."""
     words = sys.argv[sys.argv.index("--") + 1 :] if "--" in sys.argv else []
     parsed = [word for word in command.options.words if word != "--"]
-    if not parsed or parsed != [word for word in words if word != "--"]:
+    if not parsed or parsed != [word for word in words if word != "--"] or words[0].startswith("-"):
         raise Exit(BAD_PARAMETER, f"Write -- right before the command: aurora job run {command.name} -- COMMAND")
     return words
 
@@ -56,14 +56,20 @@ class Output:
     def __init__(self, command: Command, task: Task) -> None:
         self.observer = Observer(command.cluster, task["assignedTask"]["slaveHost"], command.api.leader())
         self.task_id = id_of(task)
-        ask = functools.partial(self.observer.ask, "filedata", self.task_id, ".logs", PROCESS, exact=1)
-        self.logs = {name: Log(ask, name, self.note_gap) for name in ("stdout", "stderr")}
+        self.logs = {name: Log(self.fetch, name, self.note_gap) for name in ("stdout", "stderr")}
         self.run: dict[str, Any] = {}  # the command's process, as the observer last described it
         self.error: Exit | None = None  # of the last request
         self.has_gap = False
         # A silent agent or a slow reader must not keep the client from seeing a replacement.
         self.thread = concurrent.futures.ThreadPoolExecutor(1)
         self.reading = self.thread.submit(self.read)
+
+    def fetch(self, *path: object, **query: int) -> Any:
+        """An observer of 1.5.0 replaces bytes that are not UTF-8, which would damage a dump."""
+        piece = self.observer.ask("filedata", self.task_id, ".logs", PROCESS, *path, exact=1, **query)
+        if piece and len(piece.get("data", "").encode(errors="surrogateescape")) != piece["length"]:
+            raise self.observer.fail(FAILED, "is too old for binary output. Ask the operator to upgrade the agent")
+        return piece
 
     def note_gap(self, text: str) -> None:
         self.has_gap = True
