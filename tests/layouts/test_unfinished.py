@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import json
 import shutil
+import subprocess
 
 import pytest
 from layouts import interruptions, snapshots
@@ -94,3 +95,14 @@ def test_status_names_a_machine_with_retired_passwords(deployed):
     assert "three: has passwords that aurora.cluster.rotate has retired" in follow_status(deployed, "rotate")
     assert interruptions.read_passwords(deployed) == new
     check_settled(deployed)
+
+
+def test_a_rotation_does_not_begin_with_read_only_secrets(deployed):
+    secrets = deployed.home / ".secrets"
+    subprocess.run(["mount", "--bind", "--read-only", secrets, secrets], check=True)
+    try:
+        done = deployed.play("rotate", Run())
+        assert (done.returncode, "is read-only" in done.stdout) == (2, True), done.stdout[-3000:]
+        check_settled(deployed)
+    finally:
+        subprocess.run(["umount", secrets], check=True)

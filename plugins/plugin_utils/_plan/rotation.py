@@ -18,6 +18,9 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets i
 
 DEPLOYED = "_common_passwords"  # see roles/_common/tasks/security/plan_rotation.yml
 KEPT = "passwords-{}.old"  # a directory among the secrets, named after the set of passwords
+READ_ONLY = (
+    "{} (aurora_cluster_secrets_directory) is read-only. Run this where the new passwords can be written and kept."
+)
 GET_BACK = (
     "copy the whole secrets directory, copy the files of {} over those of the copy, "
     "and name the copy in that cluster's aurora_cluster_secrets_directory"
@@ -67,7 +70,8 @@ def plan_rotation(
     files = unfinished.describe_record("rotate", {"rotate_over_tasks": over_tasks}, set=first, old=old)
     files[FORMER] = {"content": "\n".join(sorted(retired)) + "\n", "owner": "root", "group": "root", "mode": "0600"}
     kept = KEPT.format(identity if is_old_set else first)
-    return {"renew": renew, "changed": changed, "files": files, "kept": kept, "directory": store.directory}
+    rotation = {"renew": renew, "changed": changed, "files": files, "kept": kept, "directory": store.directory}
+    return {**rotation, "refusals": [READ_ONLY.format(store.directory)] if renew and not store.is_writable() else []}
 
 
 def replace_passwords(rotation: Mapping[str, Any], options: Mapping[str, Any]) -> list[str]:
