@@ -38,5 +38,7 @@ def test_a_new_cluster_gets_another_s_secrets_only_by_name(cluster):
     status, said = play("plan")  # it runs with these secrets now
     assert status == 0, said[-3000:]
     (directory / ".inventory").unlink()  # as release 1.5.0 left it
+    status, said = play("site", "--check", "-e", "zookeeper_tick_time=3000")
+    assert (status, store.read(".inventory")) == (0, None), said[-3000:]
     status, said = play("site", "-e", "zookeeper_tick_time=3000")
     assert (status, store.read(".inventory")) == (0, "inventory.yml\n"), said[-3000:]

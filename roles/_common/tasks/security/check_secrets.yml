@@ -26,6 +26,6 @@
 - name: Record to which inventory the secrets belong
   ansible.builtin.set_fact:
     _common_owner_recorded: "{{ hostvars | aurora.cluster._record_secrets_owner(groups, _common_secrets_source) }}"
-  when: _common_secured
+  when: _common_secured and not ansible_check_mode
   run_once: "{{ _common_check_once | default(false) }}"
   tags: [always]
