@@ -4,7 +4,7 @@ breaking_changes:
     ``aurora_cluster_secrets_directory`` to another directory, or to the same one to share it. Running clusters are not refused.
 minor_changes:
   - Generated certificates also have the names from ``hosts_domain``, ``hosts_aliases`` and the ``*_hostname`` variables. A certificate that lacks one is
-    issued again, and its daemons restart. For your own certificates, and without ``ca.key``, preflight only warns.
+    issued again, and its daemons restart. For your own certificates, without ``ca.key``, or with read-only secrets, preflight only warns.
   - Each new set of ``make up`` has its own secrets, in ``/var/lib/aurora-cluster/NAME/secrets``, which ``make down`` removes. An existing set keeps
     ``inventory/.secrets``.
 bugfixes:

@@ -57,6 +57,7 @@ PLAIN = re.compile(r"(?!=)[\w.~+=-]+", re.ASCII)
 PLAIN_IS = "ASCII letters, digits and . _ ~ + = - (no leading =)"
 PASSWORD_NAME = re.compile(r"[\w-]+", re.ASCII)  # of a file that the lookup aurora.cluster.password reads
 AUTHORITY_NAME = "aurora.cluster CA"
+PENDING = ".ca.crt.new"  # tells the ca.key of an interrupted run from a user's
 AUTHORITY_DAYS, HOST_DAYS = 3650, 730
 # A run replaces a certificate this many days before its end: a user's certificate, and a generated certificate.
 RENEW_DAYS, RENEW_OWN_DAYS = 30, HOST_DAYS // 3
@@ -77,6 +78,9 @@ class Secrets:
 
     def path(self, name: str) -> str:
         return os.path.join(self.directory, name)
+
+    def is_writable(self) -> bool:
+        return os.access(self.directory, os.W_OK)
 
     def list_names(self) -> list[str]:
         """Return the files that may be in use."""
@@ -141,7 +145,7 @@ class Secrets:
         if not is_first_time(f"review {self.directory}"):
             return
         rules, plain = self._survey_files()
-        if rules != self._read_rules() and os.access(self.directory, os.W_OK):
+        if rules != self._read_rules() and self.is_writable():
             with self._locked():
                 self._update_rules()
         if plain:
@@ -230,7 +234,7 @@ class Secrets:
         if self.data("ca.crt") is None:
             with self._locked():
                 if self.data("ca.crt") is None:
-                    if self.data("ca.key") is not None:  # it may be a user's only one
+                    if self._has_foreign_key():  # it may be a user's only one
                         raise ValueError(
                             f"{self.path('ca.key')} exists, but the matching CA certificate ca.crt is missing"
                         )
@@ -243,13 +247,21 @@ class Secrets:
         return self._load("ca.crt", certificates.certificates_to_deploy)
 
     def _write_authority(self, key: str, certificate: str) -> None:
-        try:
-            self._write("ca.key", key)
-            self._write("ca.crt", certificate)
-        finally:
-            if not os.path.exists(self.path("ca.crt")):  # the next run would take a lone key for a user's
-                with contextlib.suppress(FileNotFoundError):
-                    os.remove(self.path("ca.key"))
+        with contextlib.suppress(FileNotFoundError):
+            os.remove(self.path("ca.key"))  # of an interrupted run
+        write_file(self.path(PENDING), certificate)
+        self._write("ca.key", key)
+        self._write("ca.crt", certificate)
+        os.remove(self.path(PENDING))
+
+    def _has_foreign_key(self) -> bool:
+        with contextlib.suppress(ValueError):
+            pending = self._load(PENDING, certificates.certificates)[0]
+            return (
+                self.data("ca.key") is not None
+                and self._load("ca.key", certificates.key).public_key() != pending.public_key()
+            )
+        return self.data("ca.key") is not None
 
     def certificate(self, host: str, names: list[str], aliases: Sequence[str] = ()) -> tuple[str, str]:
         """Return a machine's certificate and key, made or renewed if the authority's key is there to sign one.
@@ -267,7 +279,8 @@ class Secrets:
         if self._problem(host, names, self._load("ca.crt", certificates.certificates)[0], RENEW_DAYS):
             return True
         found = self._load(f"{host}.crt", certificates.certificates)[0]
-        return _is_generated(found, host) and bool(self._select_signable(host, list_uncovered(found, aliases)))
+        lacking = list_uncovered(found, aliases) if _is_generated(found, host) and self.is_writable() else []
+        return bool(self._select_signable(host, lacking))
 
     def _select_signable(self, host: str, aliases: Sequence[str]) -> list[str]:
         """One name outside of an authority's name constraints would make the whole certificate invalid."""
@@ -410,7 +423,7 @@ class Secrets:
         if self.data("ca.crt") is None:
             # The certificates of a deleted authority of ours are issued again.
             certificate = self.data(f"{host}.crt")
-            strange = self.data("ca.key") is not None or (certificate is not None and not _made(certificate))
+            strange = self._has_foreign_key() or (certificate is not None and not _made(certificate))
             return "contains certificates or a key, but the CA certificate ca.crt is missing" if strange else ""
         try:
             signers = self._load("ca.crt", certificates.certificates)

@@ -6,6 +6,7 @@ from __future__ import annotations
 import datetime
 import errno
 import os
+import shutil
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security import secrets
@@ -106,6 +107,37 @@ def test_an_alias_that_the_authority_may_not_sign_is_left_out(bring):
     assert store.certificate(host, [host], aliases) == store.certificate(host, [host], aliases)
     assert (list_names(store, host), store._refusal(host)) == ([host, "www.example.org"], "")
     assert store.list_missing_aliases(host, [host], aliases) == ["one"]
+
+
+def test_a_read_only_directory_keeps_a_certificate_that_lacks_an_alias(bring, monkeypatch):
+    store = bring()
+    before = store.certificate("one", NAMES)
+    monkeypatch.setattr(os, "access", lambda *_given: False)  # root ignores a mode
+    assert store.list_missing_aliases("one", NAMES, ["www"]) == ["www"]
+    assert store.certificate("one", NAMES, ["www"]) == before
+
+
+@pytest.mark.parametrize("is_replaced", [False, True])
+def test_a_killed_run_blocks_no_second_try_and_a_user_s_key_stays(tmp_path, monkeypatch, is_replaced):
+    def write_file(path, text, real=secrets.write_file):
+        real(path, text)
+        if path.endswith("ca.key"):
+            shutil.copytree(tmp_path / "first", tmp_path / "killed")
+
+    with monkeypatch.context() as patch:
+        patch.setattr(secrets, "write_file", write_file)
+        Secrets(str(tmp_path / "first")).authority()
+    store = Secrets(str(tmp_path / "killed"))
+    if is_replaced:
+        (tmp_path / "killed/ca.key").write_text(pem(KEY))
+        assert "ca.crt is missing" in store.certificate_problem("one", NAMES)
+        with pytest.raises(ValueError, match=r"ca\.crt is missing"):
+            store.authority()
+        assert store.read("ca.key") == pem(KEY)
+    else:
+        assert store.certificate_problem("one", NAMES) == ""
+        store.certificate("one", NAMES)
+        assert (store._refusal("one"), store.read(secrets.PENDING)) == ("", None)
 
 
 @pytest.mark.parametrize("name", ["ca.key", "ca.crt"])
