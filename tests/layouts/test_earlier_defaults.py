@@ -25,6 +25,7 @@ def on(layout):
 
 OPEN = on(Layout("some together"))
 SECURED = on(Layout("one machine", security="tls"))
+THREE = on(Layout("three of each", security="tls"))
 CHOICE = "To keep the cluster open, write `aurora_cluster_security: none`"
 
 
@@ -149,3 +150,26 @@ def test_site_adds_them_once(cluster):
     assert not has_changed(again)
     assert "write them again" not in again
     assert "need these secrets" not in again
+
+
+def list_clients_of_the_proxy(cluster):
+    machines = ("one", "two", "three")
+    return [name for name in machines if "8443" in cluster.run_command(name, "cat /etc/aurora/clusters.json")]
+
+
+@THREE
+def test_a_run_with_some_schedulers_adds_no_proxy(cluster):
+    play(cluster, "site", "-e", json.dumps({"_common_holds": ["observer_login", "proxy", "reading"]}))
+    play(cluster, "site", "--limit", "one")
+    assert (has_proxy(cluster), list_clients_of_the_proxy(cluster)) == (False, [])
+
+
+@THREE
+def test_roles_point_clients_at_the_proxy_when_all_schedulers_have_it(cluster):
+    playbook = cluster.home / "own.yml"
+    for roles, clients in ((["devtools"], []), (["aurora_scheduler", "devtools"], ["three"])):
+        own = {"hosts": "one,two,three", "serial": 1, "gather_facts": False}
+        playbook.write_text(json.dumps([{**own, "roles": [f"aurora.cluster.{role}" for role in roles]}]))
+        done = cluster.machines.play(cluster.inventory, playbook)
+        assert done.returncode == 0, done.stdout[-3000:]
+        assert list_clients_of_the_proxy(cluster) == clients

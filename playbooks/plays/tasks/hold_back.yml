@@ -5,8 +5,9 @@
   vars:
     __holds_level: "{{ not _run_deploys | default(false) }}"
     __selected: "{{ _run_brings | default([]) | aurora.cluster._team_writers(ansible_run_tags, ansible_skip_tags) }}"
-    __has_scheduler: "{{ groups['aurora_scheduler'] | default([]) | intersect(ansible_play_hosts_all) | length > 0 }}"
-    __deployed: "{{ __selected if __has_scheduler else __selected | difference(['aurora_scheduler']) }}"
+    # The schedulers change together, because clients must reach whichever leads, and the first one answers for all.
+    __has_schedulers: "{{ groups['aurora_scheduler'] | default([]) is ansible.builtin.subset(ansible_play_hosts_all) }}"
+    __deployed: "{{ __selected if __has_schedulers else __selected | difference(['aurora_scheduler']) }}"
     __witnesses: "{{ groups | aurora.cluster._lacking_witnesses(aurora_cluster_security | default(''), __deployed, __holds_level) }}"
     __results: "{{ __aurora_cluster_member.results | default([]) + __aurora_cluster_agent.results | default([]) }}"
   block:

@@ -4,6 +4,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
+
+from ansible_collections.aurora.cluster.plugins.module_utils._look.lacking import PROXY
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import Groups, Hostvars, setting
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import default
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import get_level, may_have_proxy
@@ -39,15 +42,20 @@ def _describe_observers(hostvars: Hostvars, agents: list[str], tls: bool) -> dic
     }
 
 
-def describe_servers(hostvars: Hostvars, groups: Groups, ca_file: str, zookeeper: bool = True) -> dict[str, object]:
-    """The filter _client_settings: return the keys that differ from the clients' defaults. zookeeper: whether the client can reach it."""
+def describe_servers(
+    hostvars: Hostvars, groups: Groups, ca_file: str, zookeeper: bool = True, lacking: Collection[str] = ()
+) -> dict[str, object]:
+    """The filter _client_settings: return the keys that differ from the clients' defaults.
+
+    zookeeper: whether the client can reach it. lacking: the protections that a scheduler does not have yet.
+    """
     schedulers = sorted(groups.get("aurora_scheduler", []))
     if not schedulers:
         return {}
     tls = get_level(hostvars[schedulers[0]]) == "tls"
     urls = [_locate_scheduler(hostvars, host) for host in schedulers]
     # ZooKeeper names the leader's port without TLS.
-    encrypted = [url for url in urls if url.startswith("https:")]
+    encrypted = [url for url in urls if url.startswith("https:") and PROXY not in lacking]
     return {
         **({"scheduler_uris": encrypted or urls} if encrypted or not zookeeper else {}),
         **({"ca_file": ca_file} if tls else {}),

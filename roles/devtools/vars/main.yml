@@ -25,6 +25,10 @@ __devtools_images: "{{ hostvars | aurora.cluster._agents_images(groups) }}"
 # By these the client tells when a scheduler's name leads to another cluster's machine.
 __devtools_schedulers: "{{ hostvars | aurora.cluster._scheduler_addresses(groups) }}"
 
+# What the schedulers lack, if a user's play applies the role. A playbook has left that with the schedulers' machines.
+__devtools_answers: "{{ _common_schedulers.results | default([]) if _run_rollout is undefined else [] }}"
+__devtools_lacking: "{{ __devtools_answers | aurora.cluster._held_back(hostvars, [], false) }}"
+
 # The ZooKeeper in which the schedulers elect their leader.
 __devtools_endpoints: "{{ hostvars | aurora.cluster._scheduler_endpoints(groups) }}"
 

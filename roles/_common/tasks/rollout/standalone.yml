@@ -24,6 +24,19 @@
   aurora.cluster.role_plan: {role: "{{ _common_role }}", step: check}
   register: _common_checked
 
+- name: Ask the schedulers whether the clients can use their proxy
+  aurora.cluster.machine_info:
+  delegate_to: "{{ __witness }}"
+  delegate_facts: true
+  loop: "{{ groups['aurora_scheduler'] | default([]) if _common_role == 'devtools' and aurora_cluster_security | default('') | aurora.cluster._level == 'tls'
+    else [] }}"
+  loop_control: {loop_var: __witness}
+  register: _common_schedulers
+  become: true
+  run_once: "{{ _common_checked.in_step }}"
+  ignore_unreachable: true
+  ignore_errors: true # the clients do not depend on one scheduler
+
 - name: Gather facts about the machine
   aurora.cluster.machine_info:
     names: "{{ _common_checked.questions.names | default(omit) }}"
