@@ -41,7 +41,8 @@ def test_a_fresh_clone_has_all_secrets(cluster):
     said = play("site", clone, vault)
     assert (re.findall(r"changed=[1-9]|creates secrets", said), git(clone, "status", "--short")) == ([], "")
 
-    assert "Commit this directory" in play("rotate", clone, vault)
+    said = play("rotate", clone, vault)
+    assert ("Commit this directory" in said, "does not support when" in said) == (True, False)
     assert ".secrets/operator" in git(clone, "diff", "--name-only")
     plain = git(clone, "grep", "--untracked", "--files-without-match", "ANSIBLE_VAULT").split()
     assert plain == [".secrets/.gitignore", ".secrets/ca.crt", ".secrets/one.crt"]
