@@ -30,9 +30,9 @@ class Ensemble:
             own = settings | {"dataDir": data, "clientPortAddress": "127.0.0.1", "clientPort": port}
             (base / f"{server}.cfg").write_text("".join(f"{name}={value}\n" for name, value in own.items()))
 
-    def start(self, server, *options):
-        java = ["java", "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", *options]
-        main = ["-cp", "/usr/share/java/zookeeper.jar", "org.apache.zookeeper.server.quorum.QuorumPeerMain"]
+    def start(self, server, *options, program=("java",), classpath="/usr/share/java/zookeeper.jar"):
+        java = [*program, "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", *options]
+        main = ["-cp", classpath, "org.apache.zookeeper.server.quorum.QuorumPeerMain"]
         with (self.base / f"{server}.log").open("a") as log:
             self.processes[server] = subprocess.Popen(
                 [*java, *main, self.base / f"{server}.cfg"], stdout=log, stderr=log
