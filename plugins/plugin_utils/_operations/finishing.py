@@ -19,6 +19,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.steps impo
 
 # Options in a record or in a printed command, and not of this run.
 SOURCE, GONE, NEW_SECRETS = "restore_from", "restore_gone", "rotate_over_tasks"
+NOT_RUNNING = (Kind.MOUNT, Kind.UNREACHABLE, Kind.SILENT, Kind.LOST, Kind.MISSING, Kind.STOPPED)
 
 
 def list_problems(answers: unfinished.Answers) -> list[str]:
@@ -35,6 +36,13 @@ def warn_of_retired(answers: unfinished.Answers) -> list[str]:
         return []
     text = "Warning: the machines list their passwords as retired, so an earlier rotation may have been undone."
     return [str(Step(text, "rotate"))]
+
+
+def _is_left_over(answers: unfinished.Answers, groups: Groups, faults: list[Fault]) -> bool:
+    """Tell whether only machines that have missed the end of a restore have its record. A replaced member has none either."""
+    members = {host for name in ENSEMBLES for host in groups.get(name, [])}
+    running = members - {fault.host for fault in faults if fault.kind in NOT_RUNNING}
+    return bool(running) and "restore" not in unfinished.find_records({host: answers.get(host, {}) for host in members})
 
 
 def _advise_restore(
@@ -73,6 +81,8 @@ def advise_finishing(
         return []
     options = {playbook: record.get("variables", {}) for playbook, record in unfinished.find_records(answers).items()}
     silent = [fault.host for fault in faults if fault.kind == Kind.UNREACHABLE]
+    if "restore" in options and _is_left_over(answers, groups, faults):
+        options["restore"] = {}  # the backup would replace all changes since
     steps = []
     if silent:
         steps.append(Step("If a machine is gone for good, replace it with an empty machine of the same name."))

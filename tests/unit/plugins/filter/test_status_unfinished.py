@@ -57,6 +57,15 @@ def test_the_backup_is_not_restored_again_once_the_members_have_its_state(cluste
     assert list_commands(cluster) == ["restore -e restore_from=a"]
 
 
+@pytest.mark.parametrize("do_members_run", [True, False])
+def test_an_agent_that_has_missed_the_end_brings_no_backup_back(cluster, saved, do_members_run):
+    groups = {**dict.fromkeys(GROUPS, GROUP[:1]), "aurora_cluster": GROUP, "mesos_slave": GROUP}
+    record(cluster, "restore", "c", restore_from=saved)
+    for component in ("zookeeper", "mesos_master", "aurora_scheduler"):
+        put(cluster, "a", component, "leader" if do_members_run else "down", unit_active=do_members_run)
+    assert cluster_status(groups, cluster, [])["advice"][-1].endswith(f"={'a' if do_members_run else saved}")
+
+
 def test_without_its_backup_a_restore_has_another_way_out(cluster):
     record(cluster, "restore", restore_from="/nowhere/example")
     [step] = cluster_status(GROUPS, cluster, [])["advice"]
