@@ -28,11 +28,13 @@ def choose_moments(cluster, playbook, *options):
         os.environ.get("MOMENTS", "").split(),
     )
     print("", *(f"{playbook} {number}: {task}" for number, task in enumerate(tasks, 1)), sep="\n", flush=True)
-    assert (tasks[0].startswith("1 Record the r"), tasks[-1].startswith("1 Remove the record")) == (True, True)
+    record = tasks.index(next(task for task in tasks if task.startswith("1 Record the r"))) + 1
+    assert all("staging" in task or "Unpack" in task for task in tasks[: record - 1])
+    assert tasks[-1].startswith("1 Remove the record")
     assert set(chosen) <= {str(number + 1) for number in range(len(tasks))}
     for number, task in enumerate(tasks, 1):
         if not chosen or str(number) in chosen:
-            yield task, number > 1
+            yield task, number > record
             print(f"{playbook} {number}: passed", flush=True)
 
 

@@ -34,8 +34,8 @@ STRETCHES = {
         [("Write the configuration", 4), ("Write the configuration", 5)],
     ],
     "restore": [
-        [("Stop the daemons on", 1), ("Unpack the saved state", 1)],
-        [("Replace the current state with the saved state", 1), ("Unpack the saved state", 2)],
+        [("Stop the daemons on", 1), ("Move the state aside", 1)],
+        [("Move the state aside", 2), ("Start the agent again", 1)],
         [("Gather facts about the member again", 1), ("Write the configuration", 1)],
         [("Write the configuration", 2), ("Write the configuration", 3)],
         [("Write the configuration", 4), ("Find the leading master", 1)],

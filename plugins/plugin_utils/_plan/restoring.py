@@ -171,6 +171,15 @@ def _check_survivor(named: str, sources: Mapping[str, str], losses: Mapping[str,
     return []
 
 
+def _list_unchanged_agents(looks: dict[str, Looks]) -> list[str]:
+    """Return the agents that serve, and would start again just as they are."""
+    return [
+        host
+        for host, seen in looks.get("mesos_slave", {}).items()
+        if is_healthy(seen) and not any(daemon["differs"] for daemon in seen["daemons"].values())
+    ]
+
+
 def plan_restore(looks: dict[str, Looks], groups: Groups, request: Request) -> Recovery:
     recovery = Recovery(refusals=_check_gone(looks, groups, request))
     if recovery.refusals:
@@ -206,4 +215,5 @@ def plan_restore(looks: dict[str, Looks], groups: Groups, request: Request) -> R
             if obstacle := _plan_bystander(component, looks, groups[component], losses[component], recovery):
                 recovery.refusals.append(f"{component}: {obstacle}")
         recovery.costs += _describe_memory(looks)
+        recovery.unchanged_agents = [] if request.new_secrets else _list_unchanged_agents(looks)
     return recovery

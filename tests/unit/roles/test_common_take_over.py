@@ -20,7 +20,7 @@ ROOT = Path(__file__).parents[3]
 
 def take_over(saved: Path, data: Path) -> int:
     seen = {"aurora_cluster_zookeeper": {"directories": [str(data)]}, "cacheable": True}
-    role = {"name": "aurora.cluster._common", "tasks_from": "state/restore"}
+    roles = [{"name": "aurora.cluster._common", "tasks_from": f"state/{step}"} for step in ("unpack", "replace")]
     play = {
         "hosts": "localhost",
         "gather_facts": False,
@@ -29,7 +29,7 @@ def take_over(saved: Path, data: Path) -> int:
             "_common_component": "zookeeper",
             "_common_saved_in": str(saved),
         },
-        "tasks": [{"ansible.builtin.set_fact": seen}, {"ansible.builtin.include_role": role}],
+        "tasks": [{"ansible.builtin.set_fact": seen}, *({"ansible.builtin.include_role": role} for role in roles)],
     }
     (saved / "play.yml").write_text(json.dumps([play]))
     command = ["ansible-playbook", "-i", "localhost,", "-c", "local", saved / "play.yml"]

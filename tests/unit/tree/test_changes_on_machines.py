@@ -63,7 +63,8 @@ TASKS = {
     "roles/_common/tasks/install/embedded_packages.yml": (2, TEMPORARY),
     "roles/_common/tasks/daemon/leave.yml": (1, "the mask takes the place of the unit that the role has just removed"),
     "roles/_common/tasks/state/save.yml": (2, NAMED),
-    "roles/_common/tasks/state/restore.yml": (2, STATE),
+    "roles/_common/tasks/state/discard.yml": (1, STATE),
+    "roles/_common/tasks/state/unpack_directory.yml": (1, STATE),
     "roles/_common/tasks/daemon/uninstall.yml": (1, "only if the fact ownership says that the component was deployed"),
     "roles/aurora_scheduler/tasks/install.yml": (1, "masks only a unit that does not exist yet"),
     "roles/aurora_scheduler/tasks/uninstall.yml": (

@@ -22,7 +22,9 @@
       when: inventory_hostname == _common_source
 
     - name: "Copy the state from {{ _common_source }}"
-      ansible.builtin.include_tasks: "{{ role_path }}/tasks/state/restore.yml"
+      ansible.builtin.include_tasks: "{{ role_path }}/tasks/state/{{ __step }}.yml"
+      loop: [unpack, replace]
+      loop_control: {loop_var: __step}
       when: inventory_hostname != _common_source and inventory_hostname in groups[_common_component]
   always:
     # A module would need room for its own files, and the reason may be a full disk.
