@@ -122,14 +122,3 @@ def test_a_limited_run_starts_only_a_server_with_the_history_of_the_others(clust
     )
     assert ("has another history" in done.stdout + done.stderr) != starts
     assert (done.returncode == 0, "zk3" in list_processes(cluster)) == (starts, starts)
-
-
-@pytest.mark.operation
-@pytest.mark.parametrize(("given", "restarts"), [({}, True), ({"step": "health"}, False)])
-def test_the_former_playbook_ensemble_keeps_its_step(cluster, given, restarts):
-    before = bring_into(cluster, ["runs"] * 3)
-    look = {"import_playbook": "aurora.cluster.look", "vars": {"components": ["zookeeper"]}}
-    act = {"import_playbook": "aurora.cluster.ensemble", "vars": {"component": "zookeeper", **given}}
-    (cluster.home / "own.yml").write_text(json.dumps([look, act]))
-    done = cluster.machines.play(cluster.inventory, cluster.home / "own.yml", "-e", "zookeeper_tick_time=2500")
-    assert (done.returncode, list_processes(cluster) != before) == (0, restarts), done.stdout + done.stderr

@@ -32,10 +32,10 @@ LAYOUTS: dict[str, Groups] = {
     "large": {
         "zookeeper": THREE,
         "mesos_master": THREE,
+        "cluster_balancer": ["b", "c"],  # site starts an agent's balancer before the agent
         "mesos_slave": ["b", "c"],
         "aurora_scheduler": THREE,
         "devtools": ["a"],
-        "cluster_balancer": ["b", "c"],
         "cluster_monitoring": ["a"],
     },
 }
@@ -152,7 +152,7 @@ CASES = {
         damage={"b": "echo 127.0.0.1 localhost >/etc/hosts"},
     ),
     "start: stopped and disabled units": Case(
-        "zookeeper mesos_master mesos_slave cluster_balancer cluster_monitoring",
+        "zookeeper mesos_master cluster_balancer mesos_slave cluster_monitoring",
         [
             "zookeeper b start",
             "mesos_master b start mesos-master.service is not enabled",
@@ -160,7 +160,7 @@ CASES = {
             "cluster_balancer c start",
             "cluster_monitoring a start",
         ],
-        ["start zookeeper b", "start mesos-agent c", "start cluster-balancer c", "start cluster-prometheus a"],
+        ["start zookeeper b", "start cluster-balancer c", "start mesos-agent c", "start cluster-prometheus a"],
         {"b": "systemctl is-enabled mesos-master >/dev/null"},
         damage={
             "a": "systemctl stop cluster-prometheus",
@@ -246,9 +246,9 @@ CASES = {
         [
             *each("start", "zookeeper", "abc"),
             *each("start", "mesos-master", "abc"),
-            *each("start", "mesos-agent thermos", "bc"),
-            *each("start", "aurora-scheduler", "abc"),
             *each("start", "cluster-balancer cluster-balancer-watcher", "bc"),
+            *each("start", "mesos-agent thermos", "bc"),
+            *each("start", "aurora-scheduler aurora-proxy", "abc"),
             *each("start", "prometheus-node-exporter", "abc"),
             *each("start", "cluster-exporter cluster-prometheus", "a"),
         ],
@@ -303,7 +303,8 @@ CASES = {
                 for event in each(verb, unit, "abc")
             ),
             *each(RESTART, "mesos-agent", "bc"),
-            *each(RESTART, "aurora-scheduler", "abc"),  # among expired members, the leader has no last place
+            # Among expired members, the leader has no last place.
+            *each(RESTART, "aurora-scheduler aurora-proxy", "abc"),
             *each(RESTART, "cluster-prometheus", "a"),
         ],
         {
