@@ -27,6 +27,7 @@ from typing import NamedTuple
 
 sys.path.insert(0, str(Path(__file__).parents[2] / "collections"))
 import yaml
+from _calls import Calls
 from _page import format_table, write_section
 from ansible_collections.aurora.cluster.plugins.plugin_utils._local.machines import local_subnet
 
@@ -45,14 +46,6 @@ MACHINES = {
 PACKAGES = ROOT / ".cache/packages"
 CACHE = Path("/var/cache/aurora-cluster/apt")
 OURS, SHELL = "ours", "shell"
-# Stands before ssh and sftp. With pipelining, a module is a call that starts nothing but Python.
-COUNTER = """#!/bin/sh
-case "$*" in
-  *"/usr/bin/python3 && sleep 0"*) echo module ;;
-  *) echo other ;;
-esac >>{calls}
-exec {program} "$@"
-"""
 JOB_FILE = """
 sleep = Process(name='sleep', cmdline='sleep 600')
 task = SequentialTask(processes=[sleep], resources=Resources(cpu=0.01, ram=8*MB, disk=8*MB))
@@ -166,21 +159,16 @@ class Bench:
         self.base = directory / "local.yml"
         self.base.write_text(yaml.safe_dump(inventory))
         self.directory, self.inventories = directory, [self.base]
-        self.calls = directory / "calls"
-        for program in ("ssh", "sftp"):
-            (directory / program).write_text(COUNTER.format(calls=self.calls, program=program))
-            (directory / program).chmod(0o755)
+        self.calls = Calls(directory)
         self.environment = {
             **os.environ,
             "CLUSTER": CLUSTER,
-            "ANSIBLE_SSH_EXECUTABLE": str(directory / "ssh"),
-            "ANSIBLE_SFTP_EXECUTABLE": str(directory / "sftp"),
+            **self.calls.environment,
             "ANSIBLE_DISPLAY_SKIPPED_HOSTS": "true",
             "ANSIBLE_STDOUT_CALLBACK": "ansible.builtin.default",
         }
 
     def play(self, *playbooks: str | Path) -> Run:
-        self.calls.write_text("")
         inventories = [word for path in self.inventories for word in ("-i", str(path))]
         began, used, cores = time.monotonic(), read_processor_time(), read_cores()
         done = subprocess.run(
@@ -194,13 +182,9 @@ class Bench:
         seconds = time.monotonic() - began
         if done.returncode:
             raise SystemExit(done.stdout[-5000:] + done.stderr[-2000:])
-        calls = self.calls.read_text().split()
-        if "site.yml" in playbooks and "module" not in calls:
-            raise SystemExit("No module call was counted. Adapt COUNTER to the command of this ansible-core.")
+        modules, calls = self.calls.take(has_modules="site.yml" in playbooks)
         steps = len(re.findall(r"^(?:PLAY|TASK) \[", done.stdout, re.MULTILINE))
-        return Run(
-            seconds, calls.count("module"), len(calls), read_cores() - cores, steps, read_processor_time() - used
-        )
+        return Run(seconds, modules, calls, read_cores() - cores, steps, read_processor_time() - used)
 
     def destroy(self) -> None:
         """Remove the machines and their secrets, and go back to six machines in the inventory."""

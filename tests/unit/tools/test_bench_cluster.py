@@ -57,7 +57,7 @@ def test_both_sides_are_warmed_take_turns_and_get_their_median(
 
 def test_the_counter_tells_modules_from_other_calls(program: ModuleType, tmp_path: Path) -> None:
     counter, calls = tmp_path / "ssh", tmp_path / "calls"
-    counter.write_text(program.COUNTER.format(calls=calls, program="echo"))
+    counter.write_text(importlib.import_module("_calls").COUNTER.format(calls=calls, program="echo"))
     counter.chmod(0o755)
     for command in ("/bin/sh -c '/usr/bin/python3 && sleep 0'", "/bin/sh -c 'dpkg-query python3\n && sleep 0'"):
         assert subprocess.check_output([counter, "one", command], text=True) == f"one {command}\n"
@@ -67,10 +67,10 @@ def test_the_counter_tells_modules_from_other_calls(program: ModuleType, tmp_pat
 def test_a_deployment_without_a_counted_module_call_fails(
     program: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    bench = Mock(calls=tmp_path / "calls", inventories=[])
+    bench = Mock(calls=program.Calls(tmp_path), inventories=[])
 
     def run(*_words, **_options):
-        bench.calls.write_text("other\n")
+        bench.calls.file.write_text("other\n")
         return Mock(returncode=0, stdout="")
 
     monkeypatch.setattr(program.subprocess, "run", run)
