@@ -15,10 +15,16 @@ ROLE = "aurora.cluster.zookeeper"
 ENSEMBLE = ["follower", "follower", "leader"]
 
 
+@pytest.fixture(scope="module")
+def project(tmp_path_factory):
+    """All tests share one directory, because the ensemble's secrets are in it."""
+    return tmp_path_factory.mktemp("project")
+
+
 @pytest.fixture
-def inventory(tmp_path):
-    write(tmp_path / "group_vars/all.json", json.dumps(REACH))
-    return write(tmp_path / "hosts.ini", *read_samples("roles/zookeeper/README.md", "Only ZooKeeper"))
+def inventory(project):
+    write(project / "group_vars/all.json", json.dumps(REACH))
+    return write(project / "hosts.ini", *read_samples("roles/zookeeper/README.md", "Only ZooKeeper"))
 
 
 @pytest.fixture
