@@ -18,7 +18,7 @@ from run_ansible import run_ansible
 REPLACED = [name for name in PASSWORDS if name != "executors"]
 STATE = "/var/lib/zookeeper/version-2/note"
 # The simulated daemons write as root.
-OWNERS = {"/var/lib/zookeeper": "zookeeper", "/var/lib/mesos/master": "mesos", "/var/lib/aurora/scheduler": "aurora"}
+OWNERS = {str(Path(STATE).parent): "zookeeper", "/var/lib/mesos/master": "mesos", "/var/lib/aurora/scheduler": "aurora"}
 GIVE_DATA = "; ".join(f"[ ! -e {path} ] || chown -R {user}: {path}" for path, user in OWNERS.items())
 
 

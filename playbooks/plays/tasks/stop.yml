@@ -3,7 +3,11 @@
 # One call for all of them keeps the outage short.
 - name: "Stop the daemons on {{ inventory_hostname }}"
   ansible.builtin.shell:
-    cmd: for unit in {{ __units | join(' ') }}; do systemctl stop "$unit" || exit; done
+    cmd: |
+      for unit in {{ __units | join(' ') }}; do
+        # systemd refuses to stop an inactive unit that it cannot load.
+        systemctl stop "$unit" || systemctl is-active "$unit" | grep -qx -e inactive -e failed || exit
+      done
   changed_when: true
   when: __units | length > 0
   vars:

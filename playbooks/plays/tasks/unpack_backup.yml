@@ -9,6 +9,7 @@
         tasks_from: state/unpack
       vars:
         _common_saved_in: "{{ __aurora_cluster_saved_in }}"
+        _common_checks_room: true
       loop: &own "{{ _run_restored | select('in', group_names) }}"
       loop_control: {loop_var: _common_component}
 
@@ -35,6 +36,7 @@
       ansible.builtin.include_role:
         name: aurora.cluster._common
         tasks_from: state/discard
+        apply: {ignore_errors: true} # a broken disk must not hide the report, or keep the lock
       loop: *own
       loop_control: {loop_var: _common_component}
 

@@ -18,14 +18,14 @@ pytestmark = pytest.mark.ansible
 ROOT = Path(__file__).parents[3]
 
 
-def take_over(saved: Path, data: Path) -> int:
+def take_over(saved: Path, data: Path, python: str = sys.executable) -> int:
     seen = {"aurora_cluster_zookeeper": {"directories": [str(data)]}, "cacheable": True}
     roles = [{"name": "aurora.cluster._common", "tasks_from": f"state/{step}"} for step in ("unpack", "replace")]
     play = {
         "hosts": "localhost",
         "gather_facts": False,
         "vars": {
-            "ansible_python_interpreter": sys.executable,
+            "ansible_python_interpreter": python,
             "_common_component": "zookeeper",
             "_common_saved_in": str(saved),
         },
@@ -60,6 +60,16 @@ def test_nothing_is_put_aside_before_all_is_there(tmp_path):
     [aside] = data.glob("replaced-*")
     assert held(aside) == {"log": "old"}
     assert (held(data / "version-2"), (data / "myid").read_text()) == ({"snapshot": "new"}, "3")
+
+
+def test_new_parents_are_open_under_a_strict_umask(tmp_path):
+    (tmp_path / "new").mkdir()
+    with tarfile.open(tmp_path / "zookeeper-0.tar.gz", "w:gz") as tar:
+        tar.add(tmp_path / "new", ".")
+    (python := tmp_path / "python").write_text(f'#!/bin/sh\numask 077\nexec {sys.executable} "$@"\n')
+    python.chmod(0o755)
+    assert take_over(tmp_path, tmp_path / "parent/data", str(python)) == 0
+    assert (tmp_path / "parent").stat().st_mode & 0o777 == 0o755
 
 
 @pytest.mark.system

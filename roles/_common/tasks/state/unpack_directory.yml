@@ -4,10 +4,13 @@
   ansible.builtin.shell:
     cmd: |
       set -eu
-      mkdir --parents --mode=0755 "$directory/replaced-by"
+      umask 022 # also for missing parents, which the daemon must pass
+      mkdir --parents "$directory/replaced-by"
+      {% if _common_checks_room | default(false) %}
       needed=$(({{ lookup('ansible.builtin.pipe', __count_bytes) | int }} / 1048576 + 17))
       free=$(($(stat --file-system --format='%a * %S' "$directory") / 1048576))
       [ "$free" -ge "$needed" ] || { echo "$directory has $free MiB free, and the saved state needs $needed MiB. Free some space there." >&2; exit 1; }
+      {% endif %}
   environment:
     directory: "{{ _common_directory_with_state }}"
   vars:
