@@ -108,5 +108,7 @@ def read_state(cluster):
 def take_backup(cluster):
     """Return the options that restore the new backup."""
     write_state(cluster, "saved")
+    for host in cluster.addresses:
+        cluster.run_command(host, GIVE_DATA)
     check_success(cluster.play("backup", Run()))
     return "-e", f"restore_from={max(cluster.home.glob('backups/*'))}", *CONFIRM.split()
