@@ -91,7 +91,7 @@ def test_one_more_agent_and_one_more_route(full):
     said = play(full, "site")[0]
     for agent in MORE:
         assert "shop/prod/web" in full.run_command(agent, "cat /etc/aurora-cluster/aurora-executor-routes.json")
-    of_agents = said.partition("PLAY [Start Mesos agents")[2].partition("PLAY [Check the running cluster")[0]
+    of_agents = said.partition("PLAY [Write the agents' routes")[2].partition("PLAY [Check the running cluster")[0]
     assert list_tasks(of_agents, WATCHED) == ["Write the files that need no restart"]
 
     said, more = play(full, "site", "aurora.cluster.status")
