@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Call functions side by side, so that one that fails or hangs does not cost the results of the others.
+"""Call functions side by side, so that a failing or hanging call does not cost the results of the others.
 
 Python's pools wait for their workers at exit, and no signal ends a worker on a stalled disk. So these are plain forks.
 """

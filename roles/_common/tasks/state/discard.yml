@@ -1,5 +1,5 @@
 ---
-# In reverse, because a copy beside ZooKeeper's logs alone means that replace.yml was interrupted (_stored/history.py).
+# In reverse, because a copy only beside ZooKeeper's logs means that replace.yml was interrupted (_stored/history.py).
 - name: "Remove the staging directories: {{ _common_component }}"
   ansible.builtin.file:
     path: "{{ __item }}/replaced-by"
