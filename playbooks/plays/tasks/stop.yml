@@ -6,7 +6,7 @@
     cmd: |
       for unit in {{ __units | join(' ') }}; do
         # systemd refuses to stop an inactive unit that it cannot load.
-        systemctl stop "$unit" || systemctl is-active "$unit" | grep -qx -e inactive -e failed || exit
+        systemctl stop "$unit" || [ "$(systemctl show --property=MainPID --value "$unit")" = 0 ] || exit
       done
   changed_when: true
   when: __units | length > 0

@@ -57,7 +57,7 @@ PLAIN = re.compile(r"(?!=)[\w.~+=-]+", re.ASCII)
 PLAIN_IS = "ASCII letters, digits and . _ ~ + = - (no leading =)"
 PASSWORD_NAME = re.compile(r"[\w-]+", re.ASCII)  # of a file that the lookup aurora.cluster.password reads
 AUTHORITY_NAME = "aurora.cluster CA"
-PENDING = ".ca.crt.new"  # shows the ca.key of an interrupted run from a user's
+PENDING = ".ca.crt.new"  # distinguishes the ca.key of an interrupted run from a user's
 AUTHORITY_DAYS, HOST_DAYS = 3650, 730
 # A run replaces a certificate this many days before its end: a user's certificate, and a generated certificate.
 RENEW_DAYS, RENEW_OWN_DAYS = 30, HOST_DAYS // 3
