@@ -9,8 +9,8 @@
   tags: [always, preflight_machines]
   vars:
     __machines: "{{ groups['aurora_cluster'] | default([]) }}"
-    __brought: "{{ _run_brings | default([]) | aurora.cluster._team_writers(ansible_run_tags | default([]), ansible_skip_tags | default([])) }}"
-    __may_hold: "{{ _run_deploys is undefined or ansible_limit is defined or __brought | length < 2 }}" # a whole site holds nothing back
+    __protected: "{{ _run_brings | default([]) | aurora.cluster._team_writers(ansible_run_tags | default([]), ansible_skip_tags | default([])) }}"
+    __may_hold: "{{ _run_deploys is undefined or ansible_limit is defined or __protected | length < 2 }}" # a whole site holds nothing back
     __has_held: "{{ hostvars[__machines | first]._common_holds | default([]) | length > 0 }}" # for an earlier playbook of this command
   tasks:
     - name: Find how the running cluster is secured
