@@ -17,4 +17,5 @@ def test_the_tag_checks_each_unchanged_balancer(cluster):
     for arguments in ([], ["--tags", "cluster_balancer"]):
         done = cluster.play("site", Run(), *arguments)
         assert done.returncode == 0, done.stdout[-3000:] + done.stderr
-    assert done.stdout.count("Wait until the watcher has read ZooKeeper]") == 3
+    results = done.stdout.partition("Wait until the watcher has read ZooKeeper]")[2].partition("\n\n")[0]
+    assert sorted(results.splitlines()[1:]) == ["ok: [one]", "ok: [three]", "ok: [two]"], done.stdout[-3000:]

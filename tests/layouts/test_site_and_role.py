@@ -61,6 +61,7 @@ LOCK = "/run/aurora-cluster/lock"  # a failed `site` leaves it to the next run (
 ONLY_OF_SITE = re.compile(r"hosts |\S+ \S+ (left|refused)")
 # `exporters@HOSTS` among a case's roles is the entry point `machine` of cluster_monitoring, which its `main` does not run.
 EXPORTERS = "exporters@"
+INSTALL = "install:"  # before a role, for only that entry point
 
 
 @dataclass
@@ -241,7 +242,9 @@ CASES = {
         groups={"mesos_slave": THREE, "devtools": ["a", "b"]},
     ),
     "new: a whole cluster": Case(
-        " ".join(["hosts", *LAYOUTS["large"]]).replace("cluster_monitoring", f"{EXPORTERS}a,b,c cluster_monitoring"),
+        # site installs the scheduler before the balancer, and that decides the ids of their users.
+        f"hosts zookeeper mesos_master {INSTALL}aurora_scheduler cluster_balancer mesos_slave aurora_scheduler devtools "
+        f"{EXPORTERS}a,b,c cluster_monitoring",
         [row for component, hosts in LAYOUTS["large"].items() for row in rows(component, "".join(hosts), "new")],
         [
             *each("start", "zookeeper", "abc"),
@@ -363,7 +366,7 @@ class Deployment:
         plays = []
         for role in roles:
             play = {
-                "hosts": "aurora_cluster" if role == "hosts" else role.removeprefix(EXPORTERS),
+                "hosts": "aurora_cluster" if role == "hosts" else role.removeprefix(EXPORTERS).removeprefix(INSTALL),
                 "gather_facts": False,
                 "become": True,
             }
@@ -371,6 +374,8 @@ class Deployment:
                 play["tasks"] = [
                     {"include_role": {"name": "aurora.cluster.cluster_monitoring", "tasks_from": "machine"}}
                 ]
+            elif role.startswith(INSTALL):
+                play["tasks"] = [{"include_role": {"name": f"aurora.cluster.{play['hosts']}", "tasks_from": "install"}}]
             else:
                 play["roles"] = [f"aurora.cluster.{role}"]
             plays.append(play)

@@ -190,6 +190,7 @@ def test_a_run_that_changes_nothing_asks_each_machine_once(play, etc_hosts):
     _counts, said = play("hosts", {"zk1": ZK1})
     tasks = re.findall(r"TASK \[aurora\.cluster\.hosts : ([^]]*)\] \*+ (\w+)", said)
     assert [task for task in tasks if "arg spec" not in task[0]] == [
+        ("Validate the hosts file variables", "ok"),  # on the controller
         ("Generate the hosts file entries once for all machines", "ok"),
         ("Manage the cluster's entries in the hosts file", "ok"),
     ]
