@@ -83,14 +83,14 @@ def test_an_archive_survives_and_an_emptied_archive_is_unpacked_again(disk, tmp_
         "_common_archive_checksum": f"sha256:{checksum}",
         "_common_archive_directory": str(link),
     }
-    play(tmp_path, include("_archive"), variables)
+    play(tmp_path, include("install/archive"), variables)
     assert disk.list_lost() == []
     assert look.archive(str(link)) == checksum[:12]
 
     for file in [*link.iterdir(), tmp_path / "downloads/thing.tar"]:
         file.write_text("")
     assert look.archive(str(link)) == "", "the plan has to install"
-    play(tmp_path, include("_archive"), variables)
+    play(tmp_path, include("install/archive"), variables)
     assert disk.cut_power()[f"thing-{checksum[:12]}/program"] == b"content"
 
 
@@ -111,7 +111,7 @@ def test_a_backup_survives_and_an_emptied_backup_is_named(disk, tmp_path, capsys
 def test_the_own_lines_of_netrc_survive(disk, tmp_path):
     put(disk, ".netrc", "machine mine\n")
     variables = {"_common_secured": True, "_common_login": True, "_common_secrets": {"operator": "x"}}
-    tasks = [{**task, "vars": variables} for task in include("netrc")]
+    tasks = [{**task, "vars": variables} for task in include("security/netrc")]
     schedulers = {"ansible.builtin.group_by": {"key": "aurora_scheduler"}}
     play(tmp_path, [schedulers, {"block": tasks, "environment": {"HOME": str(disk.path)}}], {})
     assert disk.cut_power()[".netrc"].startswith(b"machine mine\n# BEGIN")
