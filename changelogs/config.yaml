@@ -18,14 +18,14 @@ output:
     format: rst
 prelude_section_name: release_summary
 prelude_section_title: Release Summary
-new_plugins_after_name: removed_features
+new_plugins_after_name: minor_changes
 trivial_section_name: trivial
 sections:
+  - [breaking_changes, Breaking Changes / Porting Guide]
+  - [removed_features, Removed Features (previously deprecated)]
+  - [deprecated_features, Deprecated Features]
   - [major_changes, Major Changes]
   - [minor_changes, Minor Changes]
-  - [breaking_changes, Breaking Changes / Porting Guide]
-  - [deprecated_features, Deprecated Features]
-  - [removed_features, Removed Features (previously deprecated)]
   - [security_fixes, Security Fixes]
   - [bugfixes, Bugfixes]
   - [known_issues, Known Issues]

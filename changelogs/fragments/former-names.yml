@@ -1,14 +1,14 @@
 ---
 breaking_changes:
-  - The promise of compatibility is smaller. What the user pages of 1.5.0 teach keeps working, and stored data opens in every later release.
-    ``docs/porting.md`` has the limits.
+  - The promise of compatibility is smaller, so that the collection needs no code for old programs. What the user pages of 1.5.0 teach keeps working,
+    and stored data opens in every later release. Use only what the pages show; ``docs/porting.md`` has the limits.
+removed_features:
   - The internal module ``zookeeper_info`` is removed. Call the role ``zookeeper`` with the entry point ``look``, and read ``answer`` of the fact
     ``aurora_cluster_zookeeper``. It is null if the server does not run.
   - The option ``units`` of the internal module ``component_units`` is removed. Use ``components``, or ``ansible.builtin.service_facts`` for units of your
     own.
   - The option ``together`` of the internal module ``route_info`` is removed. Use ``batches``.
   - The links ``requirements.txt`` and ``bindep.txt`` are removed. Use ``meta/ee-requirements.txt`` and ``meta/ee-bindep.txt``.
-removed_features:
   - The variables ``common_download_directory`` and ``common_package_directory`` are refused. Use ``_common_download_directory`` and
     ``_common_package_directory``.
   - The values ``duplicates=allow``, ``loopback=keep`` and ``on_missing=skip`` are refused by the role ``hosts``, the module ``hosts_file`` and the filter

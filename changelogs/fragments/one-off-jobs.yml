@@ -4,4 +4,5 @@ bugfixes:
     A job that the scheduler still knows gets its record at the first run. An older job runs once more. Run ``site`` first, which updates the clients.
     The module ``aurora_jobs`` records only on a ``devtools`` machine, and in a secured cluster only with ``become``.
 breaking_changes:
-  - jobs - a one-off job no longer runs again after two days. To repeat it, use ``aurora job create`` or a cron job.
+  - jobs - a one-off job no longer runs again after two days, so a deployment does not repeat a migration.
+    To repeat the job, use ``aurora job create`` or a cron job.

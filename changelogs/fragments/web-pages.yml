@@ -12,7 +12,7 @@ bugfixes:
   - embedded scheduler and observer - the filter ignores case, applies to updates, and says when nothing matches.
   - >-
     observer - a program that fetches ``/file/…`` or ``/logs/…`` gets the whole file. It got only the last 256 KiB, or a page.
-    Each file has a link to download it.
+    Each file has a link to download it. For a part of a file, fetch ``/filedata`` or ``/logdata``.
   - observer - the page of a log follows it across rotations, marks each gap, and says if earlier output is not shown.
   - >-
     observer - a process is ``LOST`` if its task has ended without a record of the process's end, as after a kill for memory.
