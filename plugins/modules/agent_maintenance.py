@@ -84,6 +84,7 @@ options:
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes
   - ansible.builtin.action_common_attributes.flow
+  - aurora.cluster.attributes
 attributes:
   action:
     support: full
@@ -91,12 +92,6 @@ attributes:
     support: none
   bypass_host_loop:
     support: none
-  check_mode:
-    support: full
-  diff_mode:
-    support: none
-  platform:
-    platforms: linux
 """
 
 EXAMPLES = r"""

@@ -38,14 +38,11 @@ options:
     default: 60
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes
+  - aurora.cluster.attributes
 attributes:
   check_mode:
     support: full
     details: No alert is sent. If C(amtool) is not installed yet, the configuration is not checked.
-  diff_mode:
-    support: none
-  platform:
-    platforms: linux
 """
 
 EXAMPLES = r"""

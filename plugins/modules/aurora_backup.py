@@ -23,14 +23,11 @@ options:
     required: true
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes
+  - aurora.cluster.attributes
 attributes:
   check_mode:
     support: full
     details: In check mode, no backup is written.
-  diff_mode:
-    support: none
-  platform:
-    platforms: linux
 """
 
 EXAMPLES = r"""

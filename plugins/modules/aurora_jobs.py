@@ -114,6 +114,7 @@ options:
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes
   - ansible.builtin.action_common_attributes.flow
+  - aurora.cluster.attributes
 attributes:
   action:
     support: full
@@ -121,13 +122,9 @@ attributes:
     support: none
   bypass_host_loop:
     support: none
-  check_mode:
-    support: full
   diff_mode:
     support: none
     details: The plan always shows what differs.
-  platform:
-    platforms: linux
 notes:
   - Hooks of job files do not run.
 """

@@ -60,14 +60,11 @@ options:
     version_added: 1.2.0
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes
+  - aurora.cluster.attributes
 attributes:
   check_mode:
     support: full
     details: The module neither starts the comparison nor waits. It only reports which tasks run.
-  diff_mode:
-    support: none
-  platform:
-    platforms: linux
 """
 
 EXAMPLES = r"""

@@ -34,13 +34,10 @@ options:
     default: ""
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes
+  - aurora.cluster.attributes
 attributes:
   check_mode:
     support: none
-  diff_mode:
-    support: none
-  platform:
-    platforms: linux
 """
 
 EXAMPLES = r"""

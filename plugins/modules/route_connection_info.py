@@ -13,13 +13,7 @@ description:
   - Asks the kernel, which also knows the connections that an old worker of HAProxy still holds after a reload.
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes
-attributes:
-  check_mode:
-    support: full
-  diff_mode:
-    support: none
-  platform:
-    platforms: linux
+  - aurora.cluster.attributes
 """
 
 EXAMPLES = r"""

@@ -30,10 +30,9 @@ options:
     type: int
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes
+  - aurora.cluster.attributes
 attributes:
   check_mode:
-    support: none
-  diff_mode:
     support: none
   platform:
     platforms: debian

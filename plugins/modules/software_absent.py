@@ -26,12 +26,11 @@ options:
     default: false
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes
+  - aurora.cluster.attributes
 attributes:
   check_mode:
     support: full
     details: Counts all O(packages) as installed by the collection, because only a real run records the packages of an earlier release.
-  diff_mode:
-    support: none
   platform:
     platforms: debian
 """
