@@ -15,6 +15,12 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import 
 
 TIMEOUT = 30  # seconds to wait for a reply; a job with thousands of tasks is slow
 PAUSE = 1
+# A module's options for a scheduler or a master, as the filter `members` returns it.
+MEMBER = {
+    "host": {"type": "str", "required": True},
+    "ports": {"type": "list", "elements": "int", "required": True},
+    "library_port": {"type": "int"},
+}
 
 
 class Declined(Exception):

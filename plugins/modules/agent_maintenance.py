@@ -143,12 +143,7 @@ import http.client
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._agents import maintenance, sla
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
-
-MEMBER = {
-    "host": {"type": "str", "required": True},
-    "ports": {"type": "list", "elements": "int", "required": True},
-    "library_port": {"type": "int"},
-}
+from ansible_collections.aurora.cluster.plugins.module_utils._leader import MEMBER
 
 
 def drain(mesos: maintenance.Mesos, aurora: maintenance.Aurora, state: dict, wanted: dict, only_tell: bool) -> dict:

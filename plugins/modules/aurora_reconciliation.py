@@ -115,16 +115,11 @@ import time
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._agents import maintenance, reconciliation, strays
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
-from ansible_collections.aurora.cluster.plugins.module_utils._leader import Absent, Declined, Leader
+from ansible_collections.aurora.cluster.plugins.module_utils._leader import MEMBER, Absent, Declined, Leader
 
 PAUSE = 2
 AGAIN = 15  # seconds until Aurora is to compare again; a master that has not heard of all agents yet answers for the others alone
 REPLACED = 60  # seconds in which Aurora replaces tasks once it knows that they are lost
-MEMBER = {
-    "host": {"type": "str", "required": True},
-    "ports": {"type": "list", "elements": "int", "required": True},
-    "library_port": {"type": "int"},
-}
 
 
 def others(waiting: list, ignored: set) -> list:
