@@ -6,3 +6,5 @@ breaking_changes:
     ``>/dev/null 2>&1``. Nothing changes for a copier such as ``tee``, or for a filter that ignores SIGTERM.
 bugfixes:
   - executor - a task is FAILED if a shutdown cuts its filter short. It was FINISHED.
+  - executor - a short script such as ``exec > >(gzip >out.gz); echo row`` no longer loses its output on a busy agent. If the script ended before its filter
+    had started, the filter was stopped, and the task was FINISHED. The executor now waits up to five seconds for the filter to start.
