@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How long a cluster with `tls` takes to deploy, to look at and to grow, beside a shell provisioner and beside one `ping`.
+"""How long a cluster takes to deploy, to look at and to grow, beside a shell provisioner and beside one `ping`.
 
     python tests/bench/cluster.py [--runs 3] [--agents 4 8] [--without-up]
 
@@ -21,7 +21,7 @@ import sys
 import tempfile
 import time
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from pathlib import Path
 from typing import NamedTuple
 
@@ -45,7 +45,7 @@ MACHINES = {
 }
 PACKAGES = ROOT / ".cache/packages"
 CACHE = Path("/var/cache/aurora-cluster/apt")
-OURS, SHELL = "ours", "shell"
+OURS, OPEN, SHELL = "ours", "open", "shell"
 JOB_FILE = """
 sleep = Process(name='sleep', cmdline='sleep 600')
 task = SequentialTask(processes=[sleep], resources=Resources(cpu=0.01, ram=8*MB, disk=8*MB))
@@ -62,18 +62,18 @@ aurora job killall $key >/dev/null
 """
 SECTION = """{table}
 
-- The controller and all machines share this computer's {cores} cores. The cluster has `tls` and the embedded scheduler.
-- A time is the median of {runs} runs. Both provisioners have the same warm package cache, and take turns in going first.
+- The controller and all machines share this computer's {cores} cores. The cluster has the embedded scheduler.
+- A time is the median of {runs} runs. All provisioners have the same warm package cache, and take turns in going first.
 - **Shell provisioner**: `tests/bench/provision.sh`, run on the same six machines one after another, as Vagrant does.
-  It sets up no passwords and no TLS.
+  It sets up no passwords and no TLS, like the level `none`. The other rows have the defaults, with `tls` and the scheduler's proxy.
 - **`ping`**: a playbook with one `ping` for each machine.
 - **Calls** are those to all machines together. No load changes them.
-- **`make up`** creates the machines, deploys a cluster without `tls` and with a balancer, and runs Hello World.
+- **`make up`** creates the machines, deploys a cluster with a balancer, and runs Hello World.
   The packages and the machines' image exist already.
 """
 DETAILS = """{table}
 
-- The shell provisioner gets the list of the packages that the first deployment installed. The measurement fails if a machine ends with other packages.
+- The shell provisioner gets the list of the packages that the deployment at the level `none` installed. The measurement fails if a machine ends with other packages.
 - The cores are partly idle in a first deployment, because the components start one after another.
 - **The cores**: seconds of all cores together, from `/proc/stat`, in the run with the median time. *Stolen* is the time that a hypervisor gave to others.
 - **To RUNNING**: from the start of the client to the scheduler's record of that state. `aurora job list` shows what the client's start and one call take.
@@ -151,7 +151,6 @@ class Bench:
         del inventory["aurora_cluster"]["children"]["cluster_balancer"]
         inventory["all"]["vars"] |= yaml.safe_load((LOCAL.parent / "group_vars/all/cluster.yml").read_text())
         inventory["all"]["vars"]["aurora_cluster_packages"] = {"directory": str(ROOT / ".cache/packages")}
-        inventory["all"]["vars"]["aurora_cluster_security"] = "tls"
         self.secrets = directory / "secrets"
         inventory["all"]["vars"]["aurora_cluster_secrets_directory"] = str(self.secrets)
         # With the sample's template, each `ping` would load all our filters, which `site` loads once.
@@ -230,6 +229,10 @@ class Bench:
             raise SystemExit(f"Only one of the two provisioners installed these packages: {differing}")
         return run
 
+    def deploy_open(self) -> Run:
+        """Do the shell provisioner's work, which includes no passwords and no TLS."""
+        return self.play("site.yml", "--extra-vars", "aurora_cluster_security=none")
+
     def make_up(self) -> float:
         self.destroy()
         began = time.monotonic()
@@ -307,24 +310,30 @@ def grow(bench: Bench, count: int) -> Growth:
 
 
 def list_turns(runs: int) -> list[str]:
-    """Return the provisioners in their order. Each round has both, in the opposite order of the round before."""
+    """Return the provisioners in their order. Each round has all, and begins with another one."""
+    order = [OURS, OPEN, SHELL]
     turns: list[str] = []
     for number in range(runs):
-        turns += (SHELL, OURS) if number % 2 else (OURS, SHELL)
+        first = number % len(order)
+        turns += order[first:] + order[:first]
     return turns
 
 
-def describe_deployments(ours: Sequence[Run], shells: Sequence[Run]) -> list[Row]:
-    (first, said_first), (shell, said_shell) = pick_middle(ours), pick_middle(shells)
-    ratio = f"÷ shell provisioner: {first.seconds / shell.seconds:.2f}"
-    return [
-        Row("Shell provisioner, six machines", f"{said_shell}; {show_calls(shell)}"),
-        Row("First deployment, the same machines", f"{said_first}; {show_calls(first)}", ratio),
+def describe_deployments(runs: dict[str, list[Run]]) -> list[Row]:
+    shell, said = pick_middle(runs[SHELL])
+    rows = [
+        Row("Shell provisioner, six machines", f"{said}; {show_calls(shell)}"),
         Row("Shell provisioner: the cores", show_cores(shell), is_detail=True),
-        Row("First deployment: the cores", show_cores(first), is_detail=True),
-        Row("First deployment: the controller's processor time", f"{first.processor:.1f} s", is_detail=True),
-        Row("First deployment: plays and tasks", str(first.steps), is_detail=True),
     ]
+    for turn, title in ((OPEN, "First deployment at the level `none`"), (OURS, "First deployment with the defaults")):
+        first, said = pick_middle(runs[turn])
+        rows += [
+            Row(title, f"{said}; {show_calls(first)}", f"÷ shell provisioner: {first.seconds / shell.seconds:.2f}"),
+            Row(f"{title}: the cores", show_cores(first), is_detail=True),
+            Row(f"{title}: the controller's processor time", f"{first.processor:.1f} s", is_detail=True),
+            Row(f"{title}: plays and tasks", str(first.steps), is_detail=True),
+        ]
+    return rows
 
 
 def describe_growth(growths: dict[int, list[Growth]]) -> list[Row]:
@@ -353,28 +362,34 @@ def measure(bench: Bench, options: argparse.Namespace) -> list[Row]:
     cached = read_cache_size()
     cold = bench.play("site.yml")
     warm_up = f"{cold.seconds:.1f} s; the package cache grew by {(read_cache_size() - cached) / 1e6:.0f} MB"
-    packages = list_packages()
     rows = [*measure_unchanged(bench, options.runs), measure_job(options.runs)]
+    bench.machines()
+    bench.deploy_open()
+    packages = list_packages()
     bench.machines()
     bench.shell(packages)
 
-    ours, shells, creations = [], [], []
+    deployments: dict[str, list[Run]] = {OURS: [], OPEN: [], SHELL: []}
+    creations = []
     growths: dict[int, list[Growth]] = {count: [] for count in options.agents}
     for turn in list_turns(options.runs):
         creations.append(bench.machines())
         if turn == SHELL:
-            shells.append(bench.shell(packages))
-            continue
-        ours.append(bench.play("site.yml"))
-        for count, runs in growths.items():
-            runs.append(grow(bench, count))
-    rows = [*describe_deployments(ours, shells), *rows, *describe_growth(growths)]
+            deployments[SHELL].append(bench.shell(packages))
+        elif turn == OPEN:
+            deployments[OPEN].append(bench.deploy_open())
+        else:
+            deployments[OURS].append(bench.play("site.yml"))
+            for count, runs in growths.items():
+                runs.append(grow(bench, count))
+    rows = [*describe_deployments(deployments), *rows, *describe_growth(growths)]
     rows.append(Row("The deployment that warms the caches", warm_up, is_detail=True))
     print(*rows, sep="\n", flush=True)
     if not options.without_up:
         bench.make_up()  # it also installs HAProxy, which the cache lacks so far
         ups = [bench.make_up() for _time in range(options.runs)]
-        ratio = statistics.median_high(ups) / (statistics.median_high(creations) + pick_middle(shells)[0].seconds)
+        shell, _said = pick_middle(deployments[SHELL])
+        ratio = statistics.median_high(ups) / (statistics.median_high(creations) + shell.seconds)
         rows.append(
             Row("`make up`", show_seconds(ups), f"÷ creating the machines and the shell provisioner: {ratio:.2f}")
         )
