@@ -192,7 +192,9 @@ class Apt:
         return found
 
     def list_holds(self) -> list[str]:
-        """Return the packages that are on hold."""
+        """Return the packages that are on hold. apt-mark would first read all lists, so it is asked only if dpkg has a hold."""
+        if "\nStatus: hold " not in self.call(*QUERY):
+            return []
         return self.call("apt-mark", "showhold").split()
 
     def list_packages(self) -> dict[str, Package]:
