@@ -144,7 +144,10 @@ def finish_plan(
                 _start_stopped_first(own, by_host, members)
                 _compare_before_start(own, by_host, members, group)
         for row in own:
-            row.steps = by_host[row.host]
+            steps = row.steps = by_host[row.host]
+            checks = steps.halts or steps.compares_with or steps.quorum_check
+            changes = steps.stops or steps.sets_aside or steps.prepares or steps.awaits_leader
+            steps.only_enters = bool(steps.entry) and not checks and not changes
     return recovery
 
 

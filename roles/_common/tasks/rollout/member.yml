@@ -1,10 +1,11 @@
 ---
-# Runs the role's _deploy.yml or restart.yml. An ensemble's member gets there through ensemble_member.yml.
+# Runs the role's _deploy.yml or restart.yml. An ensemble's member gets there through ensemble_member.yml, unless it would skip all other steps there.
 - name: Update the member and report any failure
   vars:
     _common_steps: "{{ __aurora_cluster_plan.steps[_common_role][inventory_hostname] | default({}) }}"
     _common_entry: "{{ 'restart' if _common_role in __aurora_cluster_plan.restarted else '_deploy' }}"
-    _common_member_file: "{{ '../_common/tasks/rollout/ensemble_member' if _common_steps else 'tasks/' ~ _common_entry }}.yml"
+    _common_member_file: "{{ 'tasks/' ~ _common_steps.entry | default(_common_entry) if _common_steps.only_enters | default(true)
+      else '../_common/tasks/rollout/ensemble_member' }}.yml"
     _common_is_alone: "{{ _run_rollout is defined and _common_batch | default([]) | length == 1 }}"
   block:
     - name: Update the member
