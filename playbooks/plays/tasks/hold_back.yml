@@ -25,11 +25,14 @@
           register: __aurora_cluster_member
           ignore_errors: true # the playbook reports a broken machine itself
 
-        - name: Ask the first deployed agent
+        - name: Ask the first deployed agent, unless it has just answered
           aurora.cluster.machine_info:
           delegate_to: "{{ __witness }}"
           delegate_facts: true
-          loop: "{{ __witnesses.mesos_slave | reject('in', __aurora_cluster_member.results | default([]) | select('failed') | map(attribute='__witness')) }}"
+          loop: "{{ [] if __agents[:1] == [__asked[-1].__witness | default('')] and __asked[-1].lacking | default(none) is not none else __agents }}"
+          vars:
+            __asked: "{{ __aurora_cluster_member.results | default([]) }}"
+            __agents: "{{ __witnesses.mesos_slave | reject('in', __asked | select('failed') | map(attribute='__witness')) }}"
           loop_control: {loop_var: __witness, break_when: "__aurora_cluster_agent.lacking | default(none) is not none"}
           register: __aurora_cluster_agent
           ignore_errors: true

@@ -1,6 +1,6 @@
 ---
 # Keeps other runs from changing the cluster until this one ends (release_lock.yml). The cluster's first machine decides, whatever --limit leaves out:
-# between two runs that begin at the same moment, and between two of other machines each. The others are told too, for the day when the first is dead.
+# between two runs that begin at the same moment, and between two of other machines each. The others hold it too, in case the first one dies.
 #
 # With `__needs_secrets: false`, a playbook also works for a controller without them.
 - name: Check the controller's secrets
@@ -26,7 +26,11 @@
     state: held
     take_over: "{{ 'aurora_cluster_take_over' | aurora.cluster._read }}"
   register: __aurora_cluster_lock
-  when: hostvars[ansible_play_hosts | first].__aurora_cluster_first_lock.refusal | default('') | length == 0
+  vars:
+    __first_lock: "{{ hostvars[ansible_play_hosts | first].__aurora_cluster_first_lock }}"
+  when:
+    - __first_lock.refusal | default('') | length == 0
+    - inventory_hostname != groups['aurora_cluster'] | first or __first_lock.refusal is undefined # or it has the lock already
 
 - name: Collect the machines' answers
   ansible.builtin.set_fact:
