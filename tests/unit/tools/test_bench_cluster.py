@@ -22,10 +22,10 @@ def program(monkeypatch: pytest.MonkeyPatch) -> ModuleType:
     return importlib.import_module("bench.cluster")
 
 
-def test_both_sides_are_warmed_take_turns_and_get_their_median(
+def test_all_sides_are_warmed_take_turns_and_get_their_median(
     program: ModuleType, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    times = {"ours": [900, 100, 190, 120], "shell": [800, 90, 50, 60]}
+    times = {"ours": [900, 100, 190, 120], "open": [700, 75, 70, 80], "shell": [800, 90, 50, 60]}
     events = []
 
     def deploy(side: str) -> object:
@@ -36,6 +36,7 @@ def test_both_sides_are_warmed_take_turns_and_get_their_median(
 
     bench = Mock(play=lambda *_words: deploy("ours"))
     bench.shell = lambda _packages: deploy("shell")
+    bench.deploy_open = lambda: deploy("open")
     bench.machines = lambda: events.append("new machines") or 40
     bench.ping.return_value = program.Run(3, 6, 6, Counter(), 2, 2)
     bench.make_up.side_effect = [700, 150, 260, 140]
@@ -46,10 +47,12 @@ def test_both_sides_are_warmed_take_turns_and_get_their_median(
 
     program.write_sections(program.measure(bench, argparse.Namespace(runs=3, agents=[4, 8], without_up=False)), 3)
 
-    assert events[1::2] == ["ours", "shell", "ours", "shell", "shell", "ours", "ours", "shell"]
+    first, second, third = ["ours", "open", "shell"], ["open", "shell", "ours"], ["shell", "ours", "open"]
+    assert events[1::2] == [*first, *first, *second, *third]
     assert [call.args[0] for call in bench.agents.call_args_list] == [4, 8] * 3
     page = pages["Deployment"]
     assert "| 120.0 s (100.0-190.0); 77 module calls, 119 ssh calls | ÷ shell provisioner: 2.00 |" in page
+    assert "`none` | 75.0 s (70.0-80.0); 77 module calls, 119 ssh calls | ÷ shell provisioner: 1.25 |" in page
     assert "14 module calls, 14 ssh calls | ÷ `ping`: 4.00 |" in page
     assert "| 150.0 s (140.0-260.0) | ÷ creating the machines and the shell provisioner: 1.50 |" in page
     assert "warms the caches | 900.0 s" in pages["Details of the deployment"]
