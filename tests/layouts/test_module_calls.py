@@ -29,8 +29,8 @@ PACKAGES = {
     "aurora-executor": "mesos_slave_executor_package_version",
     "aurora-tools": "devtools_package_version",
 }
-FIRST_CALLS, UNCHANGED_CALLS = 79, 14
-OPERATION_CALLS = {"plan": 6, "status": 11, "site": 8, "backup": 26}
+FIRST_CALLS, UNCHANGED_CALLS = 70, 14
+OPERATION_CALLS = {"plan": 6, "status": 10, "site": 8, "backup": 24}
 
 
 @pytest.fixture

@@ -18,6 +18,7 @@ SYSTEMCTL = """#!/bin/sh
 case "$1" in
   show) printf 'Id=x.service\\nLoadState=loaded\\nActiveState={state}\\nUnitFileState=enabled\\n' ;;
   is-enabled) echo enabled ;;
+  is-active) echo {state} ;;
   start | restart | reload) echo "Job for x.service failed. See journalctl -xeu x.service" >&2; exit 1 ;;
 esac
 """

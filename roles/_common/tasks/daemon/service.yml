@@ -6,32 +6,16 @@
 - name: "Start or restart {{ _common_about.title }}"
   block:
     - name: "Enable and start {{ _common_about.title }}"
-      ansible.builtin.systemd_service:
-        name: "{{ __item }}"
-        state: "{{ _common_restart | ternary('reloaded' if __item in _common_reloading else 'restarted', 'started') }}"
-        enabled: true
-        daemon_reload: true
-      loop: "{{ _common_daemons | map(attribute='unit') }}"
-      loop_control: {loop_var: __item}
+      aurora.cluster.component_service:
+        units: "{{ _common_daemons | map(attribute='unit') }}"
+        restart: "{{ _common_restart }}"
+        reloading: "{{ _common_reloading }}"
       register: _common_started
-      # In check mode a unit that would have been written is not there to be started.
-      failed_when: _common_started.failed | default(false) and not ansible_check_mode
-      changed_when: _common_started.changed | default(false) or _common_started.failed | default(false)
-
-    - name: "Flush the links that start the units at boot: {{ _common_about.title }}"
-      ansible.builtin.shell:
-        cmd: sync /etc/systemd/system /etc/systemd/system/*.wants
-      changed_when: false
-      when:
-        - not ansible_check_mode
-        - _common_started.results | map(attribute='status.UnitFileState', default='') | reject('equalto', 'enabled') | list | length > 0
 
     # A daemon that was down, or has just been restarted, has read all there is.
     - name: Restart daemons that are running with outdated settings
       ansible.builtin.include_tasks: "{{ role_path }}/tasks/daemon/restart_outdated.yml"
-      when:
-        - not _common_restart
-        - ansible_check_mode or _common_started.results | map(attribute='status.ActiveState', default='') | difference(['inactive', 'failed']) | length > 0
+      when: not _common_restart and (ansible_check_mode or not _common_started.were_down)
   rescue:
     - name: "Show the logs of failed units for {{ _common_about.title }}"
       aurora.cluster.component_health:
