@@ -10,7 +10,9 @@ from typing import Any
 
 DIRECTORIES = {"zookeeper": "/var/lib/zookeeper", "aurora_scheduler": "/var/lib/aurora/scheduler/db"}
 SCRIPTS = (
-    "systemctl stop aurora-scheduler mesos-agent mesos-master zookeeper",
+    # A master that stops without ZooKeeper waits for it.
+    "systemctl stop aurora-scheduler mesos-agent mesos-master",
+    "systemctl stop zookeeper",
     f"""for directory in {" ".join(DIRECTORIES.values())}; do
       cd $directory; mkdir replaced-floor
       find . -mindepth 1 -maxdepth 1 -not -name 'replaced-*' -not -name myid -exec mv --target-directory=replaced-floor {{}} +
