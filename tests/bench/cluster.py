@@ -68,7 +68,8 @@ SECTION = """{table}
   It sets up no passwords and no TLS, like the level `none`. The other rows have the defaults, with `tls` and the scheduler's proxy.
 - **`ping`**: a playbook with one `ping` for each machine.
 - **Calls** are those to all machines together. No load changes them.
-- **`make up`** creates the machines, deploys a cluster with a balancer, and runs Hello World.
+"""
+MAKE_UP = """- **`make up`** creates the machines, deploys a cluster with a balancer, and runs Hello World.
   The packages and the machines' image exist already.
 """
 DETAILS = """{table}
@@ -399,7 +400,8 @@ def measure(bench: Bench, options: argparse.Namespace) -> list[Row]:
 def write_sections(rows: list[Row], runs: int) -> None:
     head = ("What", "Figure", "Ratio")
     table = format_table(head, [row[:3] for row in rows if not row.is_detail])
-    write_section("Deployment", __file__, SECTION.format(table=table, cores=os.cpu_count(), runs=runs))
+    text = SECTION.format(table=table, cores=os.cpu_count(), runs=runs)
+    write_section("Deployment", __file__, text + MAKE_UP if "`make up`" in table else text)
     table = format_table(head, [row[:3] for row in rows if row.is_detail])
     write_section("Details of the deployment", __file__, DETAILS.format(table=table))
 
