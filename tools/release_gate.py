@@ -13,7 +13,7 @@ from collections import defaultdict
 from records import Record, digest_product, find_results, list_files, list_passed
 from taking_over.releases import ROOT, ask_git, find_releases
 
-REQUIRED = ("test-all", "long-ha", "long-machine", "long-roles", "takeover-1.0.0")
+REQUIRED = ("test-all", "long-ha", "long-machine", "long-roles", "takeover-1.0.0", "takeover-1.5.0-open")
 # Any numbered rounds count, if they are as many as these, and one has the upstream scheduler.
 ROUNDS = ("outages-4-upstream", "outages-0", "outages-1", "outages-2", "outages-3", "outages-5")
 NUMBERED_ROUND = re.compile(r"outages-(\d+)(-upstream)?")

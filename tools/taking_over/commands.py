@@ -29,9 +29,9 @@ class Failed(Exception):
 class Operator:
     """A directory outside the checkout, with an inventory, an installed release, and no settings for Ansible."""
 
-    def __init__(self, commit: str) -> None:
-        self.place = Path("/var/lib/aurora-takeover", f"{CLUSTER}-{commit}")
-        self.log = ROOT / ".cache" / f"takeover-{commit}.log"
+    def __init__(self, name: str) -> None:
+        self.place = Path("/var/lib/aurora-takeover", f"{CLUSTER}-{name}")
+        self.log = ROOT / ".cache" / f"takeover-{name}.log"
         self.inventory = self.place / "inventory.yml"
         self.secrets = self.place / ".secrets"
         self.packages = self.place / "packages"
@@ -45,6 +45,10 @@ class Operator:
             ANSIBLE_CONFIG=str(self.place / "empty.cfg"),  # instead of this user's and this computer's
         )
 
+    @property
+    def scheme(self) -> str:
+        return "https" if (self.secrets / "operator").exists() else "http"
+
     def begin(self) -> None:
         shutil.rmtree(self.place, ignore_errors=True)
         self.place.mkdir(parents=True)
@@ -52,7 +56,13 @@ class Operator:
         self.log.parent.mkdir(exist_ok=True)
         self.log.unlink(missing_ok=True)
 
-    def run(self, *command: str, directory: Path | None = None, environment: dict[str, str] | None = None) -> str:
+    def run(
+        self,
+        *command: str,
+        directory: Path | None = None,
+        environment: dict[str, str] | None = None,
+        must_fail: bool = False,
+    ) -> str:
         """Run a command, and return what it printed."""
         with self.log.open("a+", encoding="utf-8") as log:
             print(f"\n$ {shlex.join(command)}", file=log, flush=True)
@@ -74,8 +84,9 @@ class Operator:
                 raise
             log.seek(begin)
             said = log.read()
-        if status:
-            raise Failed(f"`{shlex.join(command)}` failed, see {self.log}:\n{said[-3000:]}")
+        if bool(status) != must_fail:
+            result = "failed" if status else "was not refused"
+            raise Failed(f"`{shlex.join(command)}` {result}, see {self.log}:\n{said[-3000:]}")
         return said
 
     def play(self, playbook: str | Path, **variables: object) -> str:
@@ -101,6 +112,11 @@ def run_on(machine: str, *command: str, given: str = "") -> str:
     if done.returncode:
         raise Failed(f"{machine}: `{' '.join(command)}` failed: {done.stdout[-1000:]}{done.stderr}")
     return done.stdout
+
+
+def run_as(user: str, command: str, given: str = "") -> str:
+    """Run a command on the machine that has the clients."""
+    return run_on("tools", "runuser", "--login", user, "--command", shlex.quote(command), given=given)
 
 
 def ask(machine: str, *arguments: str) -> Any:

@@ -9,11 +9,13 @@ from taking_over.commands import Operator
 from taking_over.load import Page
 
 SINCE_1_0 = "roles/cluster_balancer"  # 1.0.0 is the first release with this role
+SINCE_1_5 = "plugins/module_utils/_netrc.py"
 
 
 class Feature:
     title: ClassVar[str]
     since: ClassVar[str]  # a file that the releases with this feature have
+    also_open: ClassVar[bool] = True  # whether the cluster without passwords has it too
     variables: ClassVar[dict[str, Any]] = {}
     groups: ClassVar[dict[str, list[str]]] = {}
 

@@ -10,20 +10,18 @@ from pathlib import Path
 from typing import Any, ClassVar
 from urllib.parse import urlencode
 
-from taking_over.commands import MACHINES_DIRECTORY, PATIENCE, Failed, ask, run_on, wait_until_right
-from taking_over.feature import Feature
+from taking_over.clients import OLD_CLIENT, OldClient
+from taking_over.commands import MACHINES_DIRECTORY, PATIENCE, Failed, ask, run_as, run_on, wait_until_right
+from taking_over.feature import SINCE_1_5, Feature
 from taking_over.holdings import JOB_FILE
 from taking_over.inventory import MASTER, TOOLS
 from taking_over.load import Page
 from taking_over.machines import CloudInit, DataDisk
 from taking_over.pipeline import Pipeline
+from taking_over.releases import has_file
 
 WEB, SHOP = "web.example.org", "shop.example.org"
 LOST_JOB = "example/www-data/prod/beating"
-
-
-def run_as(user: str, command: str, given: str = "") -> str:
-    return run_on(TOOLS, "runuser", "--login", user, "--command", shlex.quote(command), given=given)
 
 
 def find_address(machine: str) -> str:
@@ -34,9 +32,9 @@ class Tls(Feature):
     """With a login that is in ~/.netrc of an ordinary user, as teams had before job roles."""
 
     title, since = "TLS", "playbooks/secure.yml"
+    also_open = False
     variables: ClassVar[dict[str, Any]] = {
         "aurora_cluster_security": "tls",
-        "aurora_scheduler_tls_port": 8443,
         "aurora_scheduler_users": {"bob": "example-of-bob, web"},
         "aurora_scheduler_roles": {"web": "thrift.AuroraSchedulerManager:*:www-data"},
     }
@@ -53,16 +51,20 @@ class Tls(Feature):
 
 
 class Proxy(Feature):
-    """The feature Tls sets the port."""
+    """The upgrade adds it, unless the inventory has asked for it."""
 
     title, since = "the scheduler's proxy", "roles/aurora_scheduler/templates/aurora-proxy.conf.j2"
-
-    def switch_on(self) -> None:
-        self.check()
 
     def check(self) -> None:
         if (status := ask(TOOLS, "status", f"https://{MASTER}:8443/leaderhealth")) != 200:
             raise Failed(f"the proxy answers with status {status}")
+
+
+class NamedProxy(Proxy):
+    variables: ClassVar[dict[str, Any]] = {"aurora_scheduler_tls_port": 8443}
+
+    def switch_on(self) -> None:
+        self.check()
 
 
 class Monitoring(Feature):
@@ -73,7 +75,7 @@ class Monitoring(Feature):
     }
 
     def fetch(self, path: str) -> Any:
-        return ask(TOOLS, "fetch", f"https://{TOOLS}:9090/api/v1/{path}")["data"]
+        return ask(TOOLS, "fetch", f"{self.operator.scheme}://{TOOLS}:9090/api/v1/{path}")["data"]
 
     def query(self, text: str, moment: str = "") -> dict[str, str]:
         found = self.fetch(f"query?{urlencode({'query': text, 'time': moment})}")["result"]
@@ -192,6 +194,7 @@ class Team(Feature):
     """The team of the release's docs/teams.md. The member keeps the settings that the earlier release wrote."""
 
     title, since = "a team", "playbooks/client_settings.yml"
+    also_open = False
     key, secret = "example/shop/prod/web", "example-of-the-database"
     variables: ClassVar[dict[str, Any]] = {
         "aurora_cluster_logins": {"ann": "example-of-ann"},
@@ -216,12 +219,17 @@ class Team(Feature):
         return [Page(find_address(TOOLS), SHOP, text, self.operator.secrets / "ca.crt")]
 
     def check(self) -> None:
-        if "GET / " not in run_as("ann", f"aurora task logs --stderr {self.key}/0 2>&1"):
-            raise Failed(f"ann does not see the requests in the output of {self.key}")
-        run_as("ann", f"aurora job restart {self.key}")
+        clients = run_on(TOOLS, f"ls {OLD_CLIENT} 2>/dev/null; echo aurora").split()
+        for client in clients:
+            if "GET / " not in run_as("ann", f"{client} task logs --stderr {self.key}/0 2>&1"):
+                raise Failed(f"ann does not see the requests in the output of {self.key}, with {client}")
+        run_as("ann", f"{clients[0]} job restart {self.key}")
         said = run_as("ann", "! aurora job killall example/www-data/prod/waiting 2>&1")
         if "ann" not in said:
             raise Failed(f"ann cannot kill a job of another role, but not because of her login: {said}")
 
 
-FEATURES = (DataDisk, CloudInit, Tls, Proxy, Route, Team, Pipeline, NightlyBackup, Monitoring)
+def choose_features(commit: str, is_open: bool) -> list[type[Feature]]:
+    proxy = Proxy if is_open or has_file(commit, SINCE_1_5) else NamedProxy
+    features = (DataDisk, CloudInit, Tls, proxy, Route, OldClient, Team, Pipeline, NightlyBackup, Monitoring)
+    return [feature for feature in features if has_file(commit, feature.since) and (feature.also_open or not is_open)]

@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+from collections.abc import Collection
 from typing import Any
 
 from taking_over.commands import Failed, Operator, ask, run_on, wait_until_right
@@ -26,12 +27,13 @@ JOB_FILE = "/srv/jobs.aurora"
 OWN_NAME = "192.0.2.77 printer"  # the user's line in each hosts file
 STATES = {"beating": "RUNNING", "done": "FINISHED", "waiting": "PENDING"}
 BEATING = 3  # instances
+MOVED_BY_SECURE = ("agents", "frameworks", "tasks", "processes")
 Seen = dict[str, dict[str, Any]]
 
 
 def look(operator: Operator) -> Seen:
     """Return what must stay as it is."""
-    seen: Seen = ask(TOOLS, "cluster", MASTER, "https" if operator.secrets.exists() else "http")
+    seen: Seen = ask(TOOLS, "cluster", MASTER, operator.scheme)
     for machine in MACHINES:
         for kind, found in ask(machine, "machine").items():
             seen.setdefault(kind, {}).update({f"{machine}: {what}": value for what, value in found.items()})
@@ -40,14 +42,23 @@ def look(operator: Operator) -> Seen:
     return seen
 
 
-def list_lost(before: Seen, after: Seen) -> list[str]:
+def list_lost(before: Seen, after: Seen, changing: Collection[str] = ()) -> list[str]:
     return [
         f"{kind}: {what} was {value!r} and is {after[kind].get(what)!r}"
         for kind, things in before.items()
-        if kind != "pauses"
+        if kind != "pauses" and kind not in changing
         for what, value in things.items()
         if after[kind].get(what) != value
     ]
+
+
+def compare_states(before: Seen, after: Seen) -> list[str]:
+    """Return a problem unless the instances keep their states, also in other tasks. A task's id ends with a UUID."""
+    states = []
+    for seen in (before, after):
+        tasks = [(task.rsplit("-", 5)[0], what.split()[0]) for task, what in seen["tasks"].items()]
+        states.append(sorted(task for task in tasks if task[1] in STATES.values()))
+    return [] if states[0] == states[1] else [f"the instances were {states[0]}, and are {states[1]}"]
 
 
 def fill_cluster(operator: Operator) -> None:
@@ -85,7 +96,7 @@ def restart_jobs(before: Seen) -> None:
     """Give every job new tasks. Running tasks keep their executor, so only new tasks show what an upgrade has broken."""
     for key in run_on(TOOLS, "aurora", "job", "list", "example").split():
         running = list_running(key)
-        if running.isdisjoint(before["tasks"]):  # the job is pending, or a feature has restarted it
+        if running.isdisjoint(before["tasks"]):  # the job is pending, or a feature or `secure` has restarted it
             continue
         run_on(TOOLS, "aurora", "job", "restart", "--watch-secs=5", key)
         if len(new := list_running(key) - running) != len(running):

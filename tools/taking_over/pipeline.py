@@ -41,6 +41,7 @@ def compare_messages() -> str:
 
 class Pipeline(Feature):
     title, since = "a pipeline", SINCE_1_0
+    also_open = False  # its only agent cannot be drained without a pause
 
     def switch_on(self) -> None:
         run_on(TOOLS, f"mkdir {DIRECTORY} && cd {DIRECTORY} && touch acked stored && chown --recursive www-data .")

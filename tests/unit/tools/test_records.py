@@ -24,7 +24,8 @@ FILES = {
 }
 ROUNDS = [f"outages-{seed}" for seed in (0, 1, 2, 3, 5)]
 LONG = ["long-ha", "long-machine", "long-roles"]
-REQUIRED = ["test-all", *LONG, "takeover-1.0.0", "takeover-1.10.0", "outages-8-upstream", *ROUNDS, "life-3-debian13"]
+TAKEOVERS = ["takeover-1.0.0", "takeover-1.5.0-open", "takeover-1.10.0"]
+REQUIRED = ["test-all", *LONG, *TAKEOVERS, "outages-8-upstream", *ROUNDS, "life-3-debian13"]
 
 
 def run(script: str) -> subprocess.CompletedProcess:
@@ -76,6 +77,7 @@ def test_only_a_changed_product_voids_the_records():
         "make long-roles",
         "tools/takeover.py 1.0.0",
         "tools/takeover.py 1.10.0",
+        "tools/takeover.py 1.5.0-open",
         "make test-all",
         "make long-outages ROUNDS='0 1 2 3 4 5' AURORA=0.25.0",
         "make long-lives LIVES=0",

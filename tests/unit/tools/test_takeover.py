@@ -52,10 +52,27 @@ def test_each_release_is_a_commit_of_this_history(load):
 
 
 def test_the_latest_release_offered_each_feature(load):
-    releases, features = load("taking_over.releases"), load("taking_over.features").FEATURES
-    for commit in ("6e93c4a1", [*releases.find_releases().values()][-1]):
-        assert [feature.title for feature in features if not releases.has_file(commit, feature.since)] == []
+    releases, features = load("taking_over.releases"), load("taking_over.features")
+    offered = [name for name, kind in vars(features).items() if hasattr(kind, "since")]
+    latest = [*releases.find_releases().values()][-1]
+    for commit, lacking in {"6e93c4a1": {"Proxy", "OldClient"}, latest: {"NamedProxy"}}.items():
+        assert {*offered} - {kind.__name__ for kind in features.choose_features(commit, is_open=False)} == lacking
     assert not releases.has_file("6f65dec2", "roles/cluster_balancer")
+
+
+def test_the_open_cluster_names_no_level(load):
+    features = load("taking_over.features").choose_features("1e4f2708", is_open=True)
+    assert features
+    assert not any("aurora_cluster_security" in feature.variables for feature in features)
+
+
+def test_an_instance_must_keep_its_state_in_a_new_task(load):
+    def seen(*tasks):
+        return {"tasks": {f"r-prod-web-0-{number}-b-c-d-e": state for number, state in tasks}}
+
+    compare, before = load("taking_over.holdings").compare_states, seen((1, "RUNNING on a"))
+    assert compare(before, seen((1, "KILLED on a"), (2, "RUNNING on b"))) == []
+    assert compare(before, seen((1, "KILLED on a"), (2, "PENDING on no host"))) != []
 
 
 def test_the_commands_come_from_the_porting_page(load):
@@ -98,6 +115,9 @@ def test_a_takeover_is_recorded_under_the_version_of_its_release(load, monkeypat
         takeover.run_takeover(name, "now", keep=False)
     takeover.run_takeover("a", "now", keep=True)
     assert [call.args[0] for call in takeover.take_over.call_args_list] == ["a", "after b", "c", "a"]
+    takeover.run_takeover("1.1.0-open", "now", keep=False)
+    takeover.take_over.assert_called_with("b", "now", False, True)
+    assert recorded.pop() == ("takeover-1.1.0-open", "N", True)
     takeover.take_over.side_effect = takeover.Failed("a task is lost")
     with pytest.raises(takeover.Failed):
         takeover.run_takeover("a", "now", keep=True)

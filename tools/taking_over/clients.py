@@ -1,0 +1,35 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A user who keeps the client and the settings of the earlier release, as on a laptop that no playbook reaches."""
+
+from __future__ import annotations
+
+import re
+
+from taking_over.commands import Failed, run_as, run_on
+from taking_over.feature import SINCE_1_5, Feature
+from taking_over.holdings import JOB_FILE
+from taking_over.inventory import TOOLS
+
+OLD_CLIENT = "/opt/earlier-release/aurora"
+KEY = "example/www-data/prod/beating"
+
+
+class OldClient(Feature):
+    """The user has no login, because reading needed none."""
+
+    title, since = "the earlier client", SINCE_1_5
+
+    def switch_on(self) -> None:
+        run_on(TOOLS, f"install -D /usr/bin/aurora {OLD_CLIENT} && useradd --create-home eve")
+        run_as("eve", "mkdir .aurora && cp /etc/aurora/clusters.json .aurora")
+        run_as("eve", f"{OLD_CLIENT} job status {KEY}")
+
+    def check(self) -> None:
+        said = run_as("eve", f"! {OLD_CLIENT} job status {KEY} 2>&1")
+        if not (advice := re.search(r"add '(.+)' to ~/\.netrc", said)):
+            raise Failed(f"the earlier client does not say how to log in: {said}")
+        password = (self.operator.secrets / "operator").read_text(encoding="utf-8").strip()
+        login = advice[1].replace("NAME", "operator").replace("PASSWORD", password)
+        run_as("eve", "umask 077; cat >.netrc", given=f"{login}\n")
+        for command in (f"job status {KEY}", f"task logs {KEY}/0", f"update start {KEY} {JOB_FILE}"):
+            run_as("eve", f"{OLD_CLIENT} {command}")
