@@ -123,6 +123,12 @@ def _wait_for_no_hanging(
             steps.prepares, steps.entry, steps.unchecked = [*_list_preparations(row, steps.entry), "service"], "", True
 
 
+def _has_only_entry(steps: MemberSteps) -> bool:
+    checks = steps.halts or steps.compares_with or steps.quorum_check
+    changes = steps.stops or steps.sets_aside or steps.prepares or steps.awaits_leader
+    return bool(steps.entry) and not checks and not changes
+
+
 def finish_plan(
     rows: Rows,
     looks: dict[str, Looks],
@@ -143,11 +149,11 @@ def finish_plan(
             if component == "zookeeper":
                 _start_stopped_first(own, by_host, members)
                 _compare_before_start(own, by_host, members, group)
+        # All or none: Ansible runs different includes one after another, so the first members would wait in vain for a quorum.
+        only_enter = all(map(_has_only_entry, by_host.values()))
         for row in own:
-            steps = row.steps = by_host[row.host]
-            checks = steps.halts or steps.compares_with or steps.quorum_check
-            changes = steps.stops or steps.sets_aside or steps.prepares or steps.awaits_leader
-            steps.only_enters = bool(steps.entry) and not checks and not changes
+            row.steps = by_host[row.host]
+            row.steps.only_enters = only_enter
     return recovery
 
 

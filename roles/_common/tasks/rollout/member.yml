@@ -1,5 +1,5 @@
 ---
-# Runs the role's _deploy.yml or restart.yml. An ensemble's member gets there through ensemble_member.yml, unless it would skip all other steps there.
+# Runs the role's _deploy.yml or restart.yml. An ensemble's member gets there through ensemble_member.yml, unless no member has another step there.
 - name: Update the member and report any failure
   vars:
     _common_steps: "{{ __aurora_cluster_plan.steps[_common_role][inventory_hostname] | default({}) }}"

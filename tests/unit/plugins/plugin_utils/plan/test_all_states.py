@@ -49,3 +49,10 @@ def test_a_wrong_clock_breaks_no_rule():
         rules.list_faults({name: world for name, world in worlds.items() if all(map(rules.is_intact, world.members))})
         == []
     )
+
+
+@each_ensemble
+def test_a_damaged_first_member_does_not_wait_alone_for_a_quorum(component):
+    assert (
+        runs.run(truth.make_world(component, "damaged", "runs", "runs"), "restore", runs.OUTSIDER).outcome == "succeeds"
+    )
