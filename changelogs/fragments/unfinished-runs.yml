@@ -10,3 +10,4 @@ bugfixes:
   - >-
     rotate, restore - the machines record an unfinished run. ``status`` prints the command that finishes it, and ``site`` refuses meanwhile.
     Before, ``status`` advised steps that undid a rotation, or started a half restored cluster.
+  - status - during an unfinished ``rotate`` with a machine down, it no longer warns that the inventory's logins have changed.

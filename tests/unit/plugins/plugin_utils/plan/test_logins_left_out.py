@@ -7,7 +7,9 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils import _job_roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import plan
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.logins import SHIRO, describe_left_out
+from members import member
 
 GROUPS = {"mesos_slave": ["agent1", "agent2"], "aurora_scheduler": ["aurora1"]}
 
@@ -52,6 +54,20 @@ def test_no_warning_in_a_whole_run():
     agents = {host: agent("content") for host in GROUPS["mesos_slave"]}
     looks = {"mesos_slave": agents, "aurora_scheduler": {"aurora1": scheduler("content")}}
     assert describe_left_out(looks, GROUPS, "") == ""
+
+
+@pytest.mark.parametrize(("records", "warned"), [({}, True), ({"restore": {}}, True), ({"rotate": {}}, False)])
+def test_the_new_password_of_an_unfinished_rotation_is_no_changed_login(monkeypatch, records, warned):
+    seen = member("aurora_scheduler", "leader", unit_differs={SHIRO: "content"})
+    variables = {
+        "ansible_facts": {"aurora_cluster_aurora_scheduler": seen},
+        "_common_machine": {"deployed_with": {"unfinished": records}},
+    }
+    warnings: list[str] = []
+    monkeypatch.setattr(plan, "warn", warnings.append)
+    monkeypatch.setattr(plan.hosts_files, "differing", lambda *_: [])
+    plan.cluster_plan({"aurora1": variables}, GROUPS, ["aurora1"], ["aurora_scheduler"])
+    assert any("logins have changed" in warning for warning in warnings) == warned
 
 
 def test_the_role_has_its_logins_in_that_file():
