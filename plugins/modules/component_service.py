@@ -58,6 +58,11 @@ def is_enabled(module: AnsibleModule, unit: str) -> bool:
     return status == 0 and state.strip() != "enabled-runtime"
 
 
+def is_unloadable(module: AnsibleModule, unit: str) -> bool:
+    shown = module.run_command(["systemctl", "show", "--property=LoadState", unit])[1]
+    return shown.strip() in ("LoadState=bad-setting", "LoadState=error")
+
+
 def choose_verb(module: AnsibleModule, unit: str, state: str) -> str:
     if state not in ("active", "activating"):
         return "start"
@@ -98,6 +103,8 @@ def main() -> None:
         if verb := choose_verb(module, unit, state):
             change("systemctl", verb, unit)
             changed = True
+        elif not module.check_mode and is_unloadable(module, unit):
+            failures.append(f"{unit} runs, but systemd cannot load its files. See `systemctl status {unit}`.")
     if failures:
         module.fail_json(msg=" ".join(failures), changed=changed)
     module.exit_json(changed=changed, were_down=were_down)

@@ -17,13 +17,15 @@ RUNS, STOPPED = ("enabled", "active"), ("enabled", "inactive")
 def run(monkeypatch, capsys):
     """Return the module's answer and its changing commands. units: name -> what is-enabled and is-active print."""
 
-    def run_module(units, failing=(), **options):
+    def run_module(units, failing=(), load_state="loaded", **options):
         changes = []
 
         def run_command(_module, words):
             if words[1] in ("is-enabled", "is-active"):
                 state = units[words[2]][words[1] == "is-active"]
                 return int(state not in ("enabled", "enabled-runtime", "active")), f"{state}\n", ""
+            if words[1] == "show":
+                return 0, f"LoadState={load_state}\n", ""
             changes.append("sync" if words[0] == "sync" else " ".join(words[1:]))
             return (1, "", "the reason\n") if changes[-1] in failing else (0, "", "")
 
@@ -64,6 +66,12 @@ def test_a_masked_unit_fails_with_the_reason_and_the_others_start(run):
     said, changes = run({"a": ("masked", "active"), "b": STOPPED}, failing=["enable --no-reload a"])
     assert (said["failed"], said["msg"]) == (True, "`systemctl enable --no-reload a` failed: the reason")
     assert changes[-1] == "start b"
+
+
+def test_a_running_unit_that_could_not_start_again_fails(run):
+    said, changes = run({"a": RUNS}, load_state="bad-setting")
+    assert (said["failed"], changes) == (True, ["daemon-reload"])
+    assert "a runs, but systemd cannot load its files" in said["msg"]
 
 
 def test_nothing_restarts_if_systemd_has_not_read_the_files(run):
