@@ -8,3 +8,4 @@ bugfixes:
   - executor - a task is FAILED if a shutdown cuts its filter short. It was FINISHED.
   - executor - a short script such as ``exec > >(gzip >out.gz); echo row`` no longer loses its output on a busy agent. If the script ended before its filter
     had started, the filter was stopped, and the task was FINISHED. The executor now waits up to five seconds for the filter to start.
+  - executor - a task no longer starts its next process if it was killed while the executor ended what the former process had left behind.
