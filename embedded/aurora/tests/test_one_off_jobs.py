@@ -100,6 +100,18 @@ def test_check_mode_records_nothing(many, run, monkeypatch, tmp_path):
         assert [*many.records] == recorded
 
 
+def test_the_module_of_1_5_gets_its_plan(many, run, monkeypatch, tmp_path):
+    """A team's controller may be older than the clients. It does not say whether it only checks, so the plan records nothing."""
+    from aurora.client.deploy import plan
+
+    many.texts = one_off()
+    given = {"cluster": "example", "only": [], "raise_quotas": False, "remove": [], "limits": {}, "read": many.read()}
+    ok(run("job", "create", f"example/{LOAD}", "a.aurora"))
+    monkeypatch.setattr("sys.stdin", io.StringIO(json.dumps(given | {"keep": str(tmp_path / "plan.json")})))
+    plan.main()
+    assert ((tmp_path / "plan.json").exists(), [*many.records]) == (True, [])
+
+
 def test_a_failure_stays_when_only_its_instance_is_forgotten(many, world):
     many.texts = one_off()
     many.apply()

@@ -403,16 +403,16 @@ def write(path: Path, content: Any) -> None:
 def main() -> None:
     """Read {"cluster", "only", "raise_quotas", "remove", "limits", "login", "check", "keep", "read"} from standard input.
 
-    Print the rows, and write the plan to `keep`. Without "check", record what the scheduler knows of one-off jobs.
+    Print the rows, and write the plan to `keep`. If "check" is false, record what the scheduler knows of one-off jobs.
     Without "read", compare the cluster once more with the files of the kept plan.
     """
     given = json.load(sys.stdin)
-    read, cluster = given.get("read"), Cluster(given["cluster"], given["limits"], given["login"])
+    read, cluster = given.get("read"), Cluster(given["cluster"], given["limits"], given.get("login", ""))
     try:
         if read is None:  # a key of `only` may now match nothing, because its job is removed
             read, given["only"] = json.loads(Path(f"{given['keep']}.read").read_text()), []
         rows, steps = cluster.plan(read, given["only"], given["remove"], given.get("raise_quotas", False))
-        if cluster.unwritten and not given["check"]:
+        if cluster.unwritten and not given.get("check", True):  # an older controller does not say
             cluster.store.write(cluster.unwritten)
     except NoMatchError as error:
         json.dump({"no_match": str(error)}, sys.stdout)
