@@ -1,6 +1,7 @@
 ---
 release_summary: |
   This release breaks some things. Each entry below has its gain and its step. ``docs/porting.md`` has the commands of the upgrade, and names each restart.
+  Going back to 1.5.0 works, and that page has the steps.
   Most clusters meet one of these:
 
   - A cluster has passwords and TLS by default, so that nobody without a login runs a job. If yours runs open, run ``secure``, or set
