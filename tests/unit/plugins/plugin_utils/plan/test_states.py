@@ -394,6 +394,14 @@ def test_what_is_not_deployed_is_not_restarted():
     assert (row.state, "aurora.cluster.site first" in row.reason) == ("refused", True)
 
 
+@pytest.mark.parametrize("operation", ["restore", "rotate"])
+@pytest.mark.parametrize("component", ["zookeeper", "mesos_slave", "cluster_balancer"])
+def test_a_restore_deploys_the_only_agent_or_balancer(component, operation):
+    row = Row(component, "a", "new")
+    states.plan_full_restart(component, [row], operation)
+    assert row.state == ("new" if operation == "restore" and component != "zookeeper" else "refused")
+
+
 @pytest.mark.parametrize(
     ("unpacked", "checksum", "state"),
     [
