@@ -19,7 +19,7 @@ argument_specs:
       firewall_team_cidrs:
         description:
           - Addresses and networks of the teams that run jobs. They can reach C(aurora_scheduler_tls_port), the observers and the public ports.
-          - This needs C(aurora_scheduler_tls_port), because people without a login could stop a scheduler at its other port.
+          - This needs C(aurora_scheduler_tls_port), because the scheduler's other port does not encrypt their passwords.
         type: list
         elements: str
         default: []
@@ -27,7 +27,7 @@ argument_specs:
       firewall_public_ports:
         description:
           - TCP ports that are open to everyone, such as the task ports C(31000-32000).
-          - A range leaves out the port of a secured Aurora scheduler, because people without a login could stop the scheduler there. If that port must
+          - A range leaves out the HTTP port of a secured Aurora scheduler, because it does not encrypt passwords. If that port must
             be public, list it by itself.
         type: list
         elements: str
