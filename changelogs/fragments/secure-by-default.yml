@@ -4,6 +4,7 @@ breaking_changes:
     level, ``site``, the roles and the other playbooks that deploy stop before any change. Run ``secure``, or write ``aurora_cluster_security=none``.
     Until then, operations such as ``status``, ``backup``, ``drain`` and ``restore`` work as before.
     A new cluster, also of only ZooKeeper, writes its secrets to ``.secrets`` beside the inventory. Keep them, because later runs need them.
+    If that place is read-only, set ``aurora_cluster_secrets_directory``.
   - An inventory that joins other people's Mesos or ZooKeeper must set ``aurora_cluster_security``, because no default can know their level.
     A role on a machine outside its group needs ``none``.
   - The default of ``aurora_scheduler_tls_port`` is 8443, so that logins are encrypted. A cluster with ``tls`` gets the proxy with its next ``site``.
