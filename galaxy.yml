@@ -21,7 +21,7 @@ repository: https://example.org/aurora/cluster
 build_ignore:
   # What only a checkout has a use for: work on the collection, and its shortcuts.
   - .*
-  - "*/.secrets"
+  - "*/.secrets*"
   - "*.tar.gz"
   - Makefile
   - ansible.cfg

@@ -8,3 +8,5 @@ minor_changes:
     issued again, and its daemons restart. For your own certificates, without ``ca.key``, or with read-only secrets, preflight only warns.
   - Each new set of ``make up`` has its own secrets, in ``/var/lib/aurora-cluster/NAME/secrets``, which ``make down`` removes. An existing set keeps
     ``inventory/.secrets``.
+  - With the clouds' sample inventories, a new cluster of ``CLUSTER=blue`` has its own secrets, in ``.secrets-blue``. A secured cluster keeps ``.secrets``.
+    Copy ``aurora_cluster_secrets_directory`` and ``keeps_shared_secrets`` from the sample's ``cloud.yml`` into your copy.

@@ -88,3 +88,24 @@ def marker() -> str:
     ]
     assert command["creates"] == "{{ instances_local_directory }}/machines"
     return command["argv"][-1].removeprefix("{{ instances_local_directory }}/")
+
+
+@pytest.mark.parametrize(
+    ("cloud", "cluster", "certified", "level", "wanted"),
+    [
+        ("cloudstack", "", "zookeeper1", "tls", ".secrets"),
+        ("cloudstack", "blue", "zookeeper1", "tls", ".secrets-blue"),
+        ("cloudstack", "blue", "mesos-master-blue", "tls", ".secrets"),
+        ("cloudstack", "blue", "", "authentication", ".secrets"),
+        ("exoscale", "blue", "zookeeper1-dark-blue", "tls", ".secrets-blue"),
+        ("exoscale", "blue", "zookeeper1-blue", "tls", ".secrets"),
+    ],
+)
+def test_a_second_cluster_in_a_cloud_has_its_own_secrets_unless_it_had_the_shared_ones(
+    tmp_path, cloud, cluster, certified, level, wanted
+):
+    (tmp_path / ".secrets").mkdir()
+    (tmp_path / f".secrets/{certified or 'other'}.crt").touch()
+    asked = '{{ aurora_cluster_secrets_directory | default("") | aurora.cluster._secrets_directory(inventory_dir) }}'
+    said = say(cloud, asked, cluster, inventory_dir=str(tmp_path), aurora_cluster_security=level)
+    assert f"msg: {tmp_path / wanted}\n" in said

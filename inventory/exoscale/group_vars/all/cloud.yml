@@ -23,6 +23,13 @@ instances_exoscale_cluster: "{{ lookup('ansible.builtin.env', 'CLUSTER') | defau
 instances_exoscale_known_hosts: ~/.ssh/aurora-cluster-{{ instances_exoscale_cluster }}.known_hosts
 machine_suffix: "{{ '' if instances_exoscale_cluster == 'aurora' else '-' ~ instances_exoscale_cluster }}"
 
+# Each cluster has its own passwords and certificates: in .secrets, or with CLUSTER=blue in .secrets-blue.
+aurora_cluster_secrets_directory: "{{ inventory_dir ~ '/.secrets' ~ machine_suffix if machine_suffix and not keeps_shared_secrets else '' }}"
+# A cluster that an earlier release secured keeps .secrets. Its certificates there show that, but the level authentication has none.
+keeps_shared_secrets: "{{ aurora_cluster_security | default('') == 'authentication'
+  or [inventory_dir ~ '/.secrets/'] | product(instances_exoscale_machines[:3] | map(attribute='name'), ['.crt'])
+  | map('join') | select('ansible.builtin.exists') | length > 0 }}"
+
 # The same six as on a computer of your own. A machine may have its own offering, zone, root_disk and so on.
 instances_exoscale_machines:
   - {name: "zookeeper1{{ machine_suffix }}", groups: [zookeeper]}
