@@ -17,3 +17,4 @@ bugfixes:
   - >-
     observer - a process is ``LOST`` if its task has ended without a record of the process's end, as after a kill for memory.
     It stayed ``RUNNING``.
+  - Mesos' page - with TLS, the link to Aurora leads to port 8443, so that a browser does not send the password unencrypted.

@@ -12,6 +12,7 @@ import urllib.request
 
 import pytest
 from conftest import ADDRESS, HERE
+from playwright.sync_api import sync_playwright
 
 WEBUI = HERE.parent / "webui"
 
@@ -134,6 +135,26 @@ def test_only_web_addresses_of_frameworks_become_links(cluster, browse):
     assert page.links["good"] == ["http://127.0.0.1:8081/scheduler"]
     assert "bad" not in page.links
     assert "bad" in page.text["frameworks"]
+
+
+def test_a_page_with_tls_links_to_aurora_with_tls(cluster):
+    def answer_without_tls(route):
+        route.fulfill(response=route.fetch(url=route.request.url.replace("https:", "http:")))
+
+    with (
+        cluster.scheduler(name="embedded", webui_url="http://aurora1:8081/scheduler"),
+        cluster.scheduler(name="upstream", webui_url="http://aurora2:8081"),
+        cluster.scheduler(name="other", webui_url="http://other:8080/"),
+        sync_playwright() as playwright,
+    ):
+        page = playwright.chromium.launch(executable_path=shutil.which("chromium")).new_page()
+        page.route("**", answer_without_tls)
+        page.goto(f"https://{cluster.master_address}/")
+        links = [
+            page.get_by_role("link", name=name).get_attribute("href") for name in ("embedded", "upstream", "other")
+        ]
+        page.unroute_all(behavior="ignoreErrors")
+    assert links == ["https://aurora1:8443/scheduler", "https://aurora2:8443/scheduler", "http://other:8080/"]
 
 
 def test_the_sandbox_viewer_contacts_registered_agents_only(cluster, browse):

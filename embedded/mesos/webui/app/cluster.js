@@ -23,6 +23,11 @@ function agentState(agent) {
   return ["warn", agent.deactivated ? "deactivated" : "disconnected"];
 }
 
+// Aurora names its own port, where a browser would send the password unencrypted. A cluster with TLS has a proxy in front, by default on 8443.
+function frameworkPage(url) {
+  return location.protocol === "https:" ? url.replace(/^http:(\/\/[^/]+):8081(\/scheduler|\/)?$/, "https:$1:8443/scheduler") : url;
+}
+
 function frameworkState(framework) {
   if (framework.active) return ["good", "active"];
   return ["warn", framework.connected ? "inactive" : "disconnected"];
@@ -120,7 +125,7 @@ function showState(state) {
     ["id", agent.id],
   ]), "No agent is registered.");
   fill("frameworks", ["Name", "State", "Tasks", "User", "Roles", "Registered", "ID"], state.frameworks.map((framework) => [
-    framework.webui_url ? link(framework.webui_url, framework.name) : framework.name,
+    framework.webui_url ? link(frameworkPage(framework.webui_url), framework.name) : framework.name,
     frameworkState(framework),
     String(framework.tasks.length),
     framework.user,

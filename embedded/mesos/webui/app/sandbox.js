@@ -5,6 +5,8 @@
 
 const TAIL = 20000;
 const TAILED = ["stdout", "stderr"];
+// A browser does not ask about the certificate or the login of a host from which a page only loads data.
+const REFUSED = location.protocol === "https:" ? ". Your browser may refuse the agent's certificate or login: open the sandbox from Aurora's page of the job" : "";
 const query = new URLSearchParams(location.search);
 const root = "/frameworks/" + query.get("framework") + "/executors/" + query.get("executor") + "/runs/latest";
 const path = query.get("path") || root;
@@ -24,7 +26,7 @@ async function findAgent() {
       failed.push(address);
     }
   }
-  throw new Error("The agent does not answer at " + failed.join(" or "));
+  throw new Error("The agent does not answer at " + failed.join(" or ") + REFUSED);
 }
 
 async function tail(file) {
@@ -72,7 +74,7 @@ repeat(async () => {
     files = await ask(base + "/files/browse", { path });
   } catch (error) {
     base = null; // the agent may have come back elsewhere
-    throw new Error("The sandbox could not be read (" + error.message + "); an ended task's is kept for a while only");
+    throw new Error("The sandbox could not be read (" + error.message + "); an ended task's is kept for a while only" + REFUSED);
   }
   document.getElementById("path").textContent = path === root ? "" : path.slice(root.length);
   fill("files", ["Name", "Size", "Changed", "Mode", "Owner"], files.map((file) => [
