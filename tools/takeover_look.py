@@ -32,6 +32,7 @@ OWN = "/somebody"
 LOGIN = ("digest", "somebody:example")
 OURS = re.compile("aurora|cluster-|mesos|thermos|zookeeper")
 AUTHORITY = "/etc/aurora-cluster/ca.crt"
+MESOS = Path("/var/lib/mesos")
 BEATS = "beats"  # the file of a task, a line each second: its process and the time
 
 
@@ -140,7 +141,10 @@ def process(file: Path) -> tuple[str, int]:
 
 def machine() -> dict[str, object]:
     lines = (line.partition("#")[0].split() for line in Path("/etc/hosts").read_text(encoding="utf-8").splitlines())
-    found = {str(file): process(file) for file in Path("/var/lib/mesos").rglob(BEATS) if not file.is_symlink()}
+    # An agent that got a new id has moved its tasks, so their former files never grow.
+    ids = {link.resolve().name for link in MESOS.rglob("meta/slaves/latest")}
+    files = [file for file in MESOS.rglob(BEATS) if ids.intersection(file.parts) and not file.is_symlink()]
+    found = {str(file): process(file) for file in files}
     return {
         "names": {f"{name} is {address}": "" for address, *names in filter(None, lines) for name in names},
         "processes": {file: who for file, (who, _pause) in found.items()},
