@@ -5,7 +5,6 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Collection
 from typing import Any
 
 from taking_over.commands import Failed, Operator, ask, run_on, wait_until_right
@@ -27,7 +26,6 @@ JOB_FILE = "/srv/jobs.aurora"
 OWN_NAME = "192.0.2.77 printer"  # the user's line in each hosts file
 STATES = {"beating": "RUNNING", "done": "FINISHED", "waiting": "PENDING"}
 BEATING = 3  # instances
-MOVED_BY_SECURE = ("agents", "frameworks", "tasks", "processes")
 Seen = dict[str, dict[str, Any]]
 
 
@@ -42,11 +40,18 @@ def look(operator: Operator) -> Seen:
     return seen
 
 
-def list_lost(before: Seen, after: Seen, changing: Collection[str] = ()) -> list[str]:
+def select_kept_by_secure(seen: Seen) -> Seen:
+    """`secure` moves the tasks, gives the agents new ids, and closes the scheduler's znodes. compare_states checks the tasks."""
+    kept = {kind: things for kind, things in seen.items() if kind not in ("agents", "tasks", "processes")}
+    znodes = {path: content for path, content in seen["znodes"].items() if "/replicated-log/" not in path}
+    return kept | {"znodes": znodes}
+
+
+def list_lost(before: Seen, after: Seen) -> list[str]:
     return [
         f"{kind}: {what} was {value!r} and is {after[kind].get(what)!r}"
         for kind, things in before.items()
-        if kind != "pauses" and kind not in changing
+        if kind != "pauses"
         for what, value in things.items()
         if after[kind].get(what) != value
     ]
