@@ -5,13 +5,20 @@ from __future__ import annotations
 
 import re
 
-from taking_over.commands import Failed, run_as, run_on
+from taking_over.commands import Failed, Operator, run_as, run_on
 from taking_over.feature import SINCE_1_5, Feature
 from taking_over.holdings import JOB_FILE
 from taking_over.inventory import TOOLS
 
 OLD_CLIENT = "/opt/earlier-release/aurora"
 KEY = "example/www-data/prod/beating"
+
+
+def install_settings(operator: Operator, login: str, user: str) -> None:
+    operator.play("client_settings", client_settings_login=login)
+    for file in operator.place.glob(f"client-settings/{login}/example.*"):
+        install = f"umask 077; mkdir -p .aurora/clusters.d; cat >.aurora/clusters.d/{file.name}"
+        run_as(user, install, given=file.read_text(encoding="utf-8"))
 
 
 class OldClient(Feature):
@@ -31,5 +38,10 @@ class OldClient(Feature):
         password = (self.operator.secrets / "operator").read_text(encoding="utf-8").strip()
         login = advice[1].replace("NAME", "operator").replace("PASSWORD", password)
         run_as("eve", "umask 077; cat >.netrc", given=f"{login}\n")
-        for command in (f"job status {KEY}", f"task logs {KEY}/0", f"update start {KEY} {JOB_FILE}"):
+        for command in (f"job status {KEY}", f"update start {KEY} {JOB_FILE}"):
             run_as("eve", f"{OLD_CLIENT} {command}")
+        # The settings of an open cluster lack the authority. The refusal of `site` names this step.
+        if "ca_file" not in run_as("eve", "cat .aurora/clusters.json"):
+            run_as("eve", "rm .aurora/clusters.json")
+            install_settings(self.operator, "operator", "eve")
+        run_as("eve", f"{OLD_CLIENT} task logs {KEY}/0")

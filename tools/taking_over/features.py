@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any, ClassVar
 from urllib.parse import urlencode
 
-from taking_over.clients import OLD_CLIENT, OldClient
+from taking_over.clients import OLD_CLIENT, OldClient, install_settings
 from taking_over.commands import MACHINES_DIRECTORY, PATIENCE, Failed, ask, run_as, run_on, wait_until_right
 from taking_over.feature import SINCE_1_5, Feature
 from taking_over.holdings import JOB_FILE
@@ -204,11 +204,8 @@ class Team(Feature):
     }
 
     def switch_on(self) -> None:
-        self.operator.play("client_settings", client_settings_login="ann")
         run_on(TOOLS, "useradd --create-home ann")
-        for file in self.operator.place.glob("client-settings/ann/example.*"):
-            install = f"umask 077; mkdir -p .aurora/clusters.d; cat >.aurora/clusters.d/{file.name}"
-            run_as("ann", install, given=file.read_text(encoding="utf-8"))
+        install_settings(self.operator, "ann", "ann")
         page = (self.operator.collection / "docs/teams.md").read_text(encoding="utf-8")
         [job] = [block for block in re.findall(r"```python\n(.*?)```", page, re.DOTALL) if "web = " in block]
         run_as("ann", "cat >web.aurora", given=f"{job}jobs = [web(instances=2)]\n")

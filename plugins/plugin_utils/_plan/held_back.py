@@ -46,7 +46,7 @@ def describe_choice() -> str:
         f"This cluster runs without passwords, so anyone who can reach its ports can run programs as root. The inventory does not set {LEVEL}, "
         "so aurora.cluster.site and the other playbooks that deploy stop. Choose one:\n"
         f"- To keep the cluster open, write `{LEVEL}: none` for the group all.\n"
-        "- Or secure the cluster, which moves each task.\n"
+        "- Or secure the cluster, which moves each task. Clients on other computers then need aurora.cluster.client_settings.\n"
         f"  Run: {join_command('secure')}"
     )
 
