@@ -9,3 +9,4 @@ bugfixes:
   - executor - a short script such as ``exec > >(gzip >out.gz); echo row`` no longer loses its output on a busy agent. If the script ended before its filter
     had started, the filter was stopped, and the task was FINISHED. The executor now waits up to five seconds for the filter to start.
   - executor - a task no longer starts its next process if it was killed while the executor ended what the former process had left behind.
+  - executor, observer - they no longer fail if any process of the agent ends at the moment at which they list the processes.

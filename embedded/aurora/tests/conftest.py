@@ -128,10 +128,10 @@ def until(what, condition, limit=50):
 def named(mark, file="cmdline"):
     """pids of processes that have mark in their command line, or in their environment."""
     found = []
-    for entry in Path("/proc").glob(f"[0-9]*/{file}"):
+    for pid in filter(str.isdigit, os.listdir("/proc")):
         with contextlib.suppress(OSError):
-            if mark.encode() in entry.read_bytes().replace(b"\0", b" "):
-                found.append(int(entry.parent.name))
+            if mark.encode() in Path("/proc", pid, file).read_bytes().replace(b"\0", b" "):
+                found.append(int(pid))
     return found
 
 

@@ -35,11 +35,11 @@ class Process(NamedTuple):
 
 def processes() -> dict[int, Process]:
     found = {}
-    for path in Path("/proc").glob("[0-9]*/stat"):
+    for pid in filter(str.isdigit, os.listdir("/proc")):  # Path.glob raises if a process ends under it
         with contextlib.suppress(OSError, ValueError, IndexError):  # it has ended meanwhile
-            words = path.read_text(errors="replace").rpartition(")")[2].split()
+            words = Path(f"/proc/{pid}/stat").read_text(errors="replace").rpartition(")")[2].split()
             seconds = sum(map(int, words[11:15])) / TICKS
-            found[int(path.parent.name)] = Process(int(words[1]), seconds, int(words[21]) * PAGE, int(words[17]))
+            found[int(pid)] = Process(int(words[1]), seconds, int(words[21]) * PAGE, int(words[17]))
     return found
 
 
