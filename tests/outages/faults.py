@@ -103,6 +103,10 @@ class KilledFirstRun(KilledRun):
     causes, lasts = ("unfinished", "is not installed", "is stopped"), True
     daemons = ("zookeeper", "aurora_scheduler", "mesos_slave", "mesos_master")
 
+    def list_machines(self) -> list[str]:
+        # The agents' balancers start before the agents, so only monitoring is missing after the schedulers' start.
+        return list(self.cluster.monitors) if self.daemon == "aurora_scheduler" else self.cluster.machines
+
     def list_harmed(self, daemon: str) -> list[str]:
         return self.cluster.machines
 
