@@ -100,7 +100,8 @@ def test_the_status_is_told_in_the_terminal_and_on_one_page(page, tmp_path):
     address = f"http://{CLUSTER.addresses['devtools1']}/"
     assert set(re.findall(r"https?://\S+", run.said)) == {*interfaces, address}
     assert re.search(rf"^\*  +{address}  +www-data/prod/hello_web  +2: ", run.said, re.MULTILINE), run.said
-    assert re.search(r"^mesos_master  +1\.11\.0-7  +mesos-master  +-$", run.said, re.MULTILINE), run.said
+    installed = CLUSTER.machine("mesos-master").package("mesos").version
+    assert re.search(rf"^mesos_master  +{re.escape(installed)}  +mesos-master  +-$", run.said, re.MULTILINE), run.said
     assert re.search(r"^Tasks  +3 running$", run.said, re.MULTILINE), run.said
 
     document = page(file.as_uri())
