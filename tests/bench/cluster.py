@@ -74,7 +74,8 @@ MAKE_UP = """- **`make up`** creates the machines, deploys a cluster with a bala
 """
 DETAILS = """{table}
 
-- The shell provisioner gets the list of the packages that the deployment at the level `none` installed. The measurement fails if a machine ends with other packages.
+- The shell provisioner gets the list of the packages that the deployment at the level `none` installed.
+  The measurement fails if a machine ends with other packages.
 - The cores are partly idle in a first deployment, because the components start one after another.
 - **The cores**: seconds of all cores together, from `/proc/stat`, in the run with the median time. *Stolen* is the time that a hypervisor gave to others.
 - **To RUNNING**: from the start of the client to the scheduler's record of that state. `aurora job list` shows what the client's start and one call take.

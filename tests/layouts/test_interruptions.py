@@ -28,7 +28,7 @@ def choose_moments(cluster, playbook, *options):
         os.environ.get("MOMENTS", "").split(),
     )
     print("", *(f"{playbook} {number}: {task}" for number, task in enumerate(tasks, 1)), sep="\n", flush=True)
-    record = tasks.index(next(task for task in tasks if task.startswith("1 Record the r"))) + 1
+    record = min(number for number, task in enumerate(tasks, 1) if task.startswith("1 Record the r"))
     assert all("staging" in task or "Unpack" in task for task in tasks[: record - 1])
     assert tasks[-1].startswith("1 Remove the record")
     assert set(chosen) <= {str(number + 1) for number in range(len(tasks))}

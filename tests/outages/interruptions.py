@@ -157,7 +157,7 @@ def main() -> int:
         cluster.play("site")
         workload.start_jobs(cluster)
         for moment in arguments.moments:
-            playbook, _, seed = moment.partition(":")
+            playbook, _colon, seed = moment.partition(":")
             cluster.log, began = LOGS / f"{playbook}-{seed}.log", time.monotonic()
             print(f"== {moment}: {draw_moment(playbook, int(seed))}, {cluster.log}", flush=True)
             require(lambda: find_problem(cluster), "before the run")
