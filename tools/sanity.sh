@@ -15,8 +15,8 @@ export PATH="$venv/bin:$PATH"
 
 rm -rf "$copy"
 mkdir -p "$copy" "$home/.ansible/test/cache"
-# The samples of earlier releases must never be edited, and some have several YAML documents.
-left_out=(':!embedded/*/tests/*' ':!tools' ':!collections' ':!tests/released')
+# The inventory plugins' samples of 1.5.0 must never be edited, and have several YAML documents.
+left_out=(':!embedded/*/tests/*' ':!tools' ':!collections' ':!tests/released/1.5.0/plugins/inventory')
 [ "${WITH_TESTS:-}" = yes ] || left_out+=(':!tests' ':!molecule')
 # It reports links to directories where there is git, and so not in an installed collection.
 git ls-files --cached --others --exclude-standard -z -- . ':!embedded/aurora/aurora/protocol' "${left_out[@]}" |
