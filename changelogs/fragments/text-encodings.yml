@@ -6,4 +6,4 @@ breaking_changes:
     itself on the first line, without a byte-order mark. Or remove the comment, and save the file as UTF-8.
 bugfixes:
   - A Latin-1 letter in a comment of ``~/.netrc`` no longer stops the calls to Exoscale, or the download of ``aurora_scheduler_release`` from your own server.
-  - With such a comment, the clients now accept a password in UTF-8 that has letters outside of ASCII.
+  - client - a password in UTF-8 with letters outside of ASCII now works if a comment of ``~/.netrc`` has a Latin-1 letter.
