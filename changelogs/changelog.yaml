@@ -1328,3 +1328,349 @@ releases:
       - passwords-in-arguments.yml
       - status-ends.yml
     release_date: '2027-01-04'
+  2.0.0:
+    changes:
+      breaking_changes:
+        - A job file declares its encoding by the rules of Python 3, so the client
+          reads it as Python does. If it is refused, put the ``coding:`` comment by
+          itself on the first line, without a byte-order mark. Or remove the comment,
+          and save the file as UTF-8.
+        - A new cluster is refused if ``.secrets`` beside its inventory belongs to
+          another inventory, so that staging no longer gets production's passwords.
+          Set ``aurora_cluster_secrets_directory`` to another directory, or to the
+          same one to share it. Running clusters are not refused.
+        - An inventory that joins other people's Mesos or ZooKeeper must set ``aurora_cluster_security``,
+          because no default can know their level. A role on a machine outside its
+          group needs ``none``.
+        - Job files, ``clusters.json``, ``.netrc``, ``cloudstack.ini``, the embedded
+          scheduler's settings, public keys, and lists of hosts or checksums are no
+          longer read in UTF-16 or UTF-32, so no encoding is guessed. Save them as
+          UTF-8. Secrets and backups are read as before.
+        - The default of ``aurora_cluster_security`` is ``tls``, so that nobody without
+          a login runs a job. If a cluster runs open and its inventory names no level,
+          ``site``, the roles and the other playbooks that deploy stop before any
+          change. Run ``secure``, or write ``aurora_cluster_security=none``. Until
+          then, operations such as ``status``, ``backup``, ``drain`` and ``restore``
+          work as before. A new cluster, also of only ZooKeeper, writes its secrets
+          to ``.secrets`` beside the inventory. Keep them, because later runs need
+          them. If that place is read-only, set ``aurora_cluster_secrets_directory``.
+        - The default of ``aurora_scheduler_tls_port`` is 8443, so that logins are
+          encrypted. A cluster with ``tls`` gets the proxy with its next ``site``.
+          Open the port to your clients, and write the members' settings again with
+          ``client_settings``. The value 0 keeps the proxy off. Without internet access,
+          run ``bundle`` again, because the proxy needs nginx.
+        - The promise of compatibility is smaller, so that the collection needs no
+          code for old programs. What the user pages of 1.5.0 teach keeps working,
+          and stored data opens in every later release. Use only what the pages show;
+          ``docs/porting.md`` has the limits.
+        - With ``-i host,``, the secrets directory is ``.secrets`` in the working
+          directory, and no longer the misnamed ``None/.secrets``. Move your secrets
+          there.
+        - audit - fails if jobs or their output can be read without a login, or if
+          an upstream scheduler has not loaded the guard. So it no longer passes a
+          cluster that shows its jobs to everybody. Run ``site`` first.
+        - aurora_scheduler - in a secured cluster, reading jobs needs a login, also
+          on port 8081, so tasks and outsiders no longer see the jobs and their code.
+          Only ``/health``, ``/leaderhealth``, ``/vars`` and ``/vars.json`` stay open.
+          The next ``site`` brings this. Give your tools any login, or set ``aurora_scheduler_open_reading``.
+        - client - ``aurora task run`` exits with 4 if its command fails on any instance,
+          so a script no longer takes a failure for a success. It exited with 0. Where
+          a failure is expected, as with ``grep``, end the command with ``|| true``.
+        - client - an update or a restart could succeed before the health check had
+          failed a broken instance. Without ``watch_secs``, both now watch for at
+          least the time that the check needs. This includes ``jobs`` and ``aurora_job``.
+          A job with a slow check takes longer to update. ``watch_secs=45`` keeps
+          the former time.
+        - cluster_monitoring - a job's own metrics named ``aurora_job_*``, ``aurora_cron_*``
+          or ``aurora_task_*`` get the prefix ``exported_``, so that they cannot raise
+          another job's alerts. Add the prefix in your queries.
+        - executor - a filter no longer takes half its input for the whole. In ``exec
+          > >(upload); dump & exit 0``, the dump was ended, the upload committed a
+          part, and the task was FINISHED. Now the program gets two seconds to end.
+          Then the filter gets SIGTERM before its input ends, and the process fails.
+          The same holds for a FIFO. A script with an idle helper and a filter such
+          as ``sed`` fails too. End the script with ``wait $!``, or start the program
+          with ``>/dev/null 2>&1``. Nothing changes for a copier such as ``tee``,
+          or for a filter that ignores SIGTERM.
+        - hosts_absent - it leaves the firewall alone. It used to open every port
+          of a running cluster. To remove the rules, run ``firewall`` with ``firewall_enabled=false``.
+        - jobs - a one-off job no longer runs again after two days, so a deployment
+          does not repeat a migration. To repeat the job, use ``aurora job create``
+          or a cron job.
+        - mesos_slave - in a secured cluster, the observer at 127.0.0.1 shows tasks
+          without a login only to root, so no task reads the output of another. Other
+          local users must log in.
+        - zookeeper - the data directories of a secured cluster have the mode 0750,
+          because every task on a server's machine could read the embedded scheduler's
+          jobs there. If a program of yours reads them, add its user to ``zookeeper_group``.
+      bugfixes:
+        - A Latin-1 letter in a comment of ``~/.netrc`` no longer stops the calls
+          to Exoscale, or the download of ``aurora_scheduler_release`` from your own
+          server.
+        - A full disk or a killed run while the authority is generated no longer blocks
+          the next run.
+        - A secured cluster deploys on the servers of ``aurora_cluster_zookeeper``.
+          The run failed if the inventory had no group ``zookeeper``.
+        - A secured ensemble works with ZooKeeper 3.9.4 and later, whose FIPS mode
+          refuses the members' login. The members of a secured ensemble restart once,
+          one after another. Older releases of ZooKeeper keep their settings. The
+          members' lines in the journal now have the tag ``sh``, so select them by
+          unit.
+        - An authority from a plain ``openssl req -x509`` works on Debian 13.
+        - Mesos' page - with TLS, the link to Aurora leads to port 8443, so that a
+          browser does not send the password unencrypted.
+        - Preflight tries your own authority with a trial certificate, and refuses
+          one that cannot sign for a machine. Certificates copy the authority's key
+          identifier, so authorities from Go or GnuTLS work.
+        - The block in root's ``~/.netrc`` no longer makes the file invalid for Python
+          if the file ended with an empty line or a space.
+        - The user or group of a daemon may have a dot in its name if it exists already.
+        - client - a password in UTF-8 with letters outside of ASCII now works if
+          a comment of ``~/.netrc`` has a Latin-1 letter.
+        - client - templates that repeat each other are refused at 4 MB, the limit
+          for one task. They filled the memory.
+        - collect, status - a failed task is reported once. A second error followed
+          for each machine.
+        - data disks - a daemon started on an old copy of its data if an absent disk
+          uncovered an old symbolic link to that copy. Such a link now counts as a
+          move only if it is newer than the record of the mounts. Run ``site`` to
+          update the check. It restarts no daemon.
+        - embedded scheduler - a job's page says "running" in place of "healthy",
+          counts the instances that have ended, and shows the last success. A rollback
+          counts only the instances that it changed.
+        - embedded scheduler and observer - the filter ignores case, applies to updates,
+          and says when nothing matches.
+        - executor - a short script such as ``exec > >(gzip >out.gz); echo row`` no
+          longer loses its output on a busy agent. If the script ended before its
+          filter had started, the filter was stopped, and the task was FINISHED. The
+          executor now waits up to five seconds for the filter to start.
+        - executor - a task is FAILED if a shutdown cuts its filter short. It was
+          FINISHED.
+        - executor - a task no longer starts its next process if it was killed while
+          the executor ended what the former process had left behind.
+        - executor, observer - they no longer fail if any process of the agent ends
+          at the moment at which they list the processes.
+        - jobs - a one-off job, such as a migration, ran again at each deployment
+          once the scheduler had forgotten it. Its last run is now recorded in ZooKeeper.
+          A job that the scheduler still knows gets its record at the first run. An
+          older job runs once more. Run ``site`` first, which updates the clients.
+          The module ``aurora_jobs`` records only on a ``devtools`` machine, and in
+          a secured cluster only with ``become`` and this release on the controller.
+        - mesos_slave - in your own play, the role planned a change of only the routes
+          or the stop delay, wrote nothing, and succeeded. Run such a play once more.
+        - observer - a process is ``LOST`` if its task has ended without a record
+          of the process's end, as after a kill for memory. It stayed ``RUNNING``.
+        - "observer - a program that fetches ``/file/\u2026`` or ``/logs/\u2026``\
+          \ gets the whole file. It got only the last 256 KiB, or a page. Each file\
+          \ has a link to download it. For a part of a file, fetch ``/filedata`` or\
+          \ ``/logdata``."
+        - observer - the page of a log follows it across rotations, marks each gap,
+          and says if earlier output is not shown.
+        - playbooks - a run went on to the next component if the last member of a
+          rolling restart became unreachable.
+        - preflight - a program on ``127.0.0.1`` no longer blocks a TCP route with
+          the same port, unless the route has ``networks``.
+        - provision - the wait for a local machine ends five seconds after the machine's
+          process has ended.
+        - reconfigure - if an agent got the former name of another agent in the same
+          run, the wrong one could be drained. This is now refused before any change.
+          To swap two names, give both agents unused names first.
+        - reconfigure, remove, update_machines - on a machine that was cloned from
+          an agent's disk, these drained the original agent, and the first two marked
+          it as gone. A name that belongs to another machine's agent is now refused,
+          with the command that makes the clone a new agent.
+        - restore - it no longer refuses to run if the only load balancer, or each
+          agent, is on a new machine.
+        - rotate - after an interruption, it could report success and keep old passwords.
+          It now generates new passwords in the place of any old ones, also on another
+          controller.
+        - rotate, restore - the machines record an unfinished run. ``status`` prints
+          the command that finishes it, and ``site`` refuses meanwhile. Before, ``status``
+          advised steps that undid a rotation, or started a half restored cluster.
+        - status - during an unfinished ``rotate`` with a machine down, it no longer
+          warns that the inventory's logins have changed.
+      minor_changes:
+        - Each new set of ``make up`` has its own secrets, in ``/var/lib/aurora-cluster/NAME/secrets``,
+          which ``make down`` removes. An existing set keeps ``inventory/.secrets``.
+        - Generated certificates also have the names from ``hosts_domain``, ``hosts_aliases``
+          and the ``*_hostname`` variables. A certificate that lacks one is issued
+          again, and its daemons restart. For your own certificates, without ``ca.key``,
+          or with read-only secrets, preflight only warns.
+        - Preflight warns of a variable of the collection that is written in capital
+          letters, because it has no effect.
+        - The clouds open port 8443 to the administrators' networks too.
+        - The first run of a secured cluster ends with the advice to keep its secrets.
+        - The level ``tls`` works on machines that have only a DNS name. Their certificates
+          include the address to which the name resolves.
+        - With the clouds' sample inventories, a new cluster of ``CLUSTER=blue`` has
+          its own secrets, in ``.secrets-blue``. A secured cluster keeps ``.secrets``.
+          Copy ``aurora_cluster_secrets_directory`` and ``keeps_shared_secrets`` from
+          the sample's ``cloud.yml`` into your copy.
+        - aurora client - ``aurora job run KEY -- COMMAND`` runs a command in a copy
+          of the job's task, prints its output, and exits with its code. It needs
+          no ssh.
+        - aurora client - ``aurora task top KEY`` shows each instance's processor
+          time, memory and disk beside its limits, for a job or a whole role.
+        - aurora_scheduler - the proxy runs beside an nginx of yours. The role masks
+          ``nginx.service`` only if it installs nginx.
+        - backup - the playbook names the directories of job roles, which it leaves
+          out.
+        - cluster_balancer - a balancer starts before the agent of its machine, and
+          with cgroup version 2 stops after the tasks. The next ``site`` reloads each
+          balancer once.
+        - cluster_balancer - every balancer serves its TCP routes at ``127.0.0.100``
+          too. With ``cluster_balancer_local``, it serves nothing else. Give each
+          agent such a balancer, and tasks keep their database while another machine
+          reboots. The shop does so now.
+        - cluster_monitoring - Prometheus has each task's processor time, memory and
+          disk beside its limits, and the page has graphs of the highest.
+        - cluster_monitoring - ``TasksArePending`` and ``ServiceKeepsCrashing`` fire
+          for each job, with the labels ``role`` and ``aurora_job``. One message still
+          holds all jobs.
+        - cluster_monitoring - the new alert ``CronJobFailed`` fires while the last
+          run of a cron job has failed.
+        - embedded scheduler - the page ``/agents`` has each agent's capacity and
+          a link to its observer. A task that is larger than every agent says so.
+          The reasons say ``CPU`` and ``RAM``, as upstream's do.
+        - embedded scheduler and observer - a browser gets an error as a page with
+          a way back. A job's key with its cluster or an instance leads to the job.
+        - jobs - if several services will be updated one after another, the plan names
+          ``jobs_at_once``.
+        - observer - a task's page links to its job, if the task has started with
+          this release's executor.
+        - playbooks - ``aurora_cluster_pause_between_members`` also applies after
+          a changed load balancer or monitoring machine, as it did in your own plays.
+          Ctrl-C no longer offers to skip the pause.
+        - playbooks - ``site`` and the playbooks of the components apply their roles
+          with ``roles:``, through the same rollout as your own plays.
+        - playbooks - ``update_machines``, ``balancer_absent`` and ``reset`` name
+          the TCP routes that other machines are connected to before they stop a balancer.
+        - playbooks - one module call inspects all components of a machine, side by
+          side. If one of them hangs, ``status`` names it and shows the others.
+        - restore - the backup is unpacked before the daemons stop, so the outage
+          is shorter. If a disk has no room, the run ends while the cluster still
+          serves.
+        - roles - a member that fails in your own play is reported as in ``site``,
+          with the way to roll back. Deployed load balancers change one at a time
+          there too, even if they are not healthy.
+        - roles - one module call enables and starts all units of a component, and
+          an installation no longer reads apt's lists to find holds.
+        - rotate - it ends by naming the passwords that have changed.
+        - rotate - it keeps the passwords that it replaces in a directory ``passwords-ID.old``
+          among the secrets, because another cluster may share them.
+        - site - the refusal for an agent that the inventory lacks says to wait 75
+          s if the machine is dead.
+        - status - it names a machine that has retired passwords, and advises ``rotate``.
+        - status - names an agent that the master has marked as gone, and prints the
+          command that makes it a new agent.
+      release_summary: "This release breaks some things. Each entry below has its\
+        \ gain and its step. ``docs/porting.md`` has the commands of the upgrade,\
+        \ and names each restart.\nGoing back to 1.5.0 works, and that page has the\
+        \ steps.\nMost clusters meet one of these:\n\n- A cluster has passwords and\
+        \ TLS by default, so that nobody without a login runs a job. If yours runs\
+        \ open, run ``secure``, or set\n  ``aurora_cluster_security`` to ``none``.\
+        \ Until then, ``site`` stops before any change.\n- A cluster with ``tls``\
+        \ gets a proxy that encrypts the clients' logins. Open port 8443 to your clients.\n\
+        - In a secured cluster, reading jobs needs a login, so that no task sees the\
+        \ code of another. Give your tools any login.\n- Some failures no longer pass\
+        \ for a success: a filter that got half its input, a failed ``aurora task\
+        \ run``, and an update with a slow health check.\n  Check the scripts and\
+        \ jobs that these entries describe.\n- The names that had a deprecation warning\
+        \ in 1.5.0 are removed, so each thing has one name. Use their replacements.\n"
+      removed_features:
+        - The entry point ``probe`` of the roles ``zookeeper``, ``mesos_master``,
+          ``mesos_slave`` and ``aurora_scheduler`` is removed. Use ``look``. It makes
+          no groups such as ``zookeeper_seen_leader``, so use ``group_by`` with ``aurora_cluster_ROLE.answer.mode
+          | default('down')``.
+        - The filter ``cluster_table`` is removed. Use ``cluster_status``.
+        - The filter ``missing_controllers`` is removed. Use ``cgroup_controllers``
+          of the module ``machine_info``.
+        - The filter ``without_userinfo`` is removed. Use ``ansible.builtin.regex_replace('://[^/\s]*@',
+          '://')``.
+        - The filters ``component_directories``, ``components``, ``given_for_this_run``,
+          ``hosts_files_to_write``, ``hosts_lines``, ``lock_hosts``, ``machines_without_address``,
+          ``renamed``, ``restored``, ``scheduler_addresses``, ``scheduler_kind`` and
+          ``unseen`` are removed. They served only the collection's playbooks, and
+          have no replacement.
+        - The form ``cluster_units(group_names)`` is removed. Apply ``cluster_units(groups,
+          hostvars)`` to the name of a machine.
+        - The form ``machine_problems(groups, seen, hosts)`` is removed. Apply ``machine_problems(groups,
+          hosts)`` to the results of ``machine_info``.
+        - The internal module ``zookeeper_info`` is removed. Call the role ``zookeeper``
+          with the entry point ``look``, and read ``answer`` of the fact ``aurora_cluster_zookeeper``.
+          It is null if the server does not run.
+        - The links ``requirements.txt`` and ``bindep.txt`` are removed. Use ``meta/ee-requirements.txt``
+          and ``meta/ee-bindep.txt``.
+        - The module ``listening_ports_info`` is removed. Use ``listening`` of the
+          module ``machine_info``.
+        - The option ``together`` of the internal module ``route_info`` is removed.
+          Use ``batches``.
+        - The option ``units`` of the internal module ``component_units`` is removed.
+          Use ``components``, or ``ansible.builtin.service_facts`` for units of your
+          own.
+        - The playbooks ``agents``, ``clients``, ``ensemble``, ``inventory``, ``look``,
+          ``masters``, ``members``, ``programs``, ``save``, ``state``, ``unlimited``
+          and ``whole`` are removed. Use ``site``, or another playbook that ``playbooks/README.md``
+          lists, such as ``plan``, ``status`` or ``backup``.
+        - The value ``on_conflict=replace`` is refused by the role ``hosts`` and the
+          module ``hosts_file``. Use ``release``.
+        - The values ``duplicates=allow``, ``loopback=keep`` and ``on_missing=skip``
+          are refused by the role ``hosts``, the module ``hosts_file`` and the filter
+          ``hosts_entries``. Use ``warn``.
+        - The variables ``common_download_directory`` and ``common_package_directory``
+          are refused. Use ``_common_download_directory`` and ``_common_package_directory``.
+      security_fixes:
+        - The daemons of ``make demo`` need a login, so other users of the computer
+          can no longer run programs as you.
+        - aurora_scheduler - ``rotate`` made the embedded scheduler's jobs readable
+          for everybody who can reach ZooKeeper. It no longer does, and the scheduler
+          hides them again at its next start.
+        - executor - the files that ``Unpack`` packs are no longer on a command line,
+          where other tasks could read them while a task started.
+    fragments:
+      - 2.0.0.yml
+      - cloned-agents.yml
+      - cut-filters.yml
+      - early-errors.yml
+      - former-names.yml
+      - hosts-absent-firewall.yml
+      - job-alerts.yml
+      - jobs-at-once.yml
+      - local-balancer.yml
+      - netrc-and-users.yml
+      - old-link.yml
+      - one-look.yml
+      - one-off-jobs.yml
+      - one-rollout.yml
+      - own-authority.yml
+      - proxy-beside-nginx.yml
+      - reading-needs-login.yml
+      - restore-outage.yml
+      - secrets-directory.yml
+      - secure-by-default.yml
+      - secured-on-external-zookeeper.yml
+      - task-run-fails.yml
+      - text-encodings.yml
+      - tls-with-dns-names.yml
+      - top-and-run.yml
+      - unfinished-runs.yml
+      - watch-time.yml
+      - web-pages.yml
+      - zookeeper-fips.yml
+    modules:
+      - description: (internal) Enable and start the systemd units of a component.
+        name: component_service
+        namespace: ''
+      - description: (internal) List the TCP routes of this machine's balancer that
+          other machines are connected to.
+        name: route_connection_info
+        namespace: ''
+      - description: (internal) Try a login at a scheduler, as Aurora's client would.
+        name: scheduler_login
+        namespace: ''
+    plugins:
+      lookup:
+        - description: (internal) Select the hosts of one of the collection's plays.
+          name: plan
+          namespace: null
+    release_date: '2027-01-05'
