@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The inventories and playbooks of the pages of 1.5.0 deploy what these pages say."""
+"""The inventories and playbooks of the releases' pages deploy what these pages say."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import re
 import pytest
 import yaml
 from layouts.sample_project import Project
-from released_samples import load_sample
+from released_samples import RELEASED, load_sample
 
 SITE = "aurora.cluster.site"
 MASTERS = {"zookeeper", "mesos-master", "aurora-scheduler"}
@@ -116,6 +116,23 @@ def test_the_plays_of_the_roles_one_after_the_other(make_project):
     project.play("inventories/only_zookeeper.yml", *more, "drain.yml")
     assert "closed=node1" in project.run_command("node1", "cat /root/at-reboot").split()
     assert not re.search("closed=|drained=", project.run_command("node1", "ls /run/layouts/cluster"))
+
+
+@pytest.mark.beyond_core
+def test_the_local_balancers(make_project):
+    project = make_project(**NODES)
+    project.add_packages("inventories/packages")
+    project.play("inventories/nodes.yml", "-i", RELEASED / "2.0.0/inventories/local_balancers.yml", SITE)
+    assert project.list_daemons() == dict.fromkeys(NODES, MASTERS | AGENT | {PROXY, BALANCER})
+    listening = {}
+    for node in NODES:
+        settings = project.run_command(node, "cat /etc/cluster-balancer/haproxy.cfg")
+        listening[node] = {*re.findall(r"(?m)^ +bind (\S+:\d+)", settings)}
+    assert listening == {
+        "node1": {"127.0.0.100:6379", "192.0.2.11:8190", "192.0.2.11:6379", "0.0.0.0:80"},
+        "node2": {"127.0.0.100:6379", "192.0.2.12:8190"},
+        "node3": {"127.0.0.100:6379", "192.0.2.13:8190"},
+    }
 
 
 @pytest.mark.beyond_core

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The frozen samples of the pages of 1.5.0, and a way to see what each of their tasks returns."""
+"""The frozen samples of the releases' pages, and a way to see what each of their tasks returns."""
 
 from __future__ import annotations
 
@@ -10,7 +10,8 @@ from typing import Any
 
 import yaml
 
-SAMPLES = Path(__file__).parents[1] / "released/1.5.0"
+RELEASED = Path(__file__).parents[1] / "released"
+SAMPLES = RELEASED / "1.5.0"
 
 
 def read_sample(name: str, changes: dict[str, str] | None = None) -> str:
