@@ -111,12 +111,14 @@ class Fleet:
             files = {name: Path(answers, address) for name, address in cluster.addresses.items()}
             calls = {name: Counter(file.read_text().split()) for name, file in files.items() if file.exists()}
             stand_in = sum(map(float, Path(answers, "seconds").read_text().split()))
-        if unlike := [name for name in self.copies if calls.get(name) != calls[MODEL]]:
-            sys.exit(f"{unlike[0]} got other calls than the model: {calls.get(unlike[0])}, {calls[MODEL]}")
+        each = calls[MODEL].copy()
+        del each["first_agent"]  # see ssh/answers.py
+        if unlike := [name for name in self.copies if calls.get(name) != each]:
+            sys.exit(f"{unlike[0]} got other calls than the model: {calls.get(unlike[0])}, {each}")
         return Cost(
             seconds=used.ru_utime + used.ru_stime - stand_in,
             memory=used.ru_maxrss * 1024 / 1e6,
-            calls=calls[MODEL],
+            calls=each,
             all_calls=sum(counted.total() for counted in calls.values()),
             changed=bool(re.search(r"changed=[1-9]", said)),
         )

@@ -15,6 +15,8 @@ sys.path.insert(0, os.path.join(os.path.dirname(__file__), "../../layouts"))
 import stand_in
 
 MODULE = re.compile(rb"module_fqn='(?:[a-z_]+\.)*([a-z_]+)'")
+# plays/tasks/hold_back.yml asks only the first agent, without options. No copy may get that answer for its own question.
+WITHOUT_OPTIONS = re.compile(rb'"ANSIBLE_MODULE_ARGS": *\{"_ansible_')
 FED = re.compile(r"python\S* && sleep 0|dd of=")  # the commands that read a module or a file
 BLOCK = re.compile(r"(# BEGIN aurora\.cluster hosts.*?# END aurora)")  # which is the same on all machines
 PATIENCE = 300  # seconds for the model to answer
@@ -24,6 +26,8 @@ def count_call(address: str, payload: bytes) -> str:
     """Note a call, and return the path of the model's answer to it."""
     found = MODULE.search(payload)
     module = found[1].decode() if found else "shell"
+    if module == "machine_info" and WITHOUT_OPTIONS.search(payload):
+        module = "first_agent"
     with open(f"{os.environ['ANSWERS']}/{address}", "a+", encoding="utf-8") as calls:
         calls.write(f"{module}\n")
         calls.seek(0)
