@@ -11,7 +11,7 @@ from outages.cluster import Failed
 from . import disks, expectations
 from .birth import name_machine
 from .life import MACHINE, Life
-from .releases import find_last_release, install_release
+from .releases import install_release
 
 WITH_DATA = "zookeeper mesos-master mesos-agent aurora-scheduler cluster-prometheus cluster-alertmanager"
 STOP_ALL = f"systemctl stop thermos {WITH_DATA}; systemctl stop mesos.slice"
@@ -122,7 +122,7 @@ def go_back_without_disks(life: Life) -> None:
     boot_without_disks(life)
     # That release cannot see a record on an absent disk.
     life.shell(f"if device=$(findmnt -sno SOURCE /var/lib); then mount {disks.UNPLUGGED}/${{device##*/}} /var/lib; fi")
-    life.install(install_release(find_last_release()))
+    life.install(install_release("last"))
     site = life.try_play("site")
     if not site.status or "is not mounted" not in site.said:
         raise Failed(f"the last release does not refuse the absent disk: {site.said[-1500:]}")

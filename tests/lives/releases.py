@@ -11,18 +11,13 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from scenario import PLAIN, ROOT
-from taking_over.releases import ask_git, find_releases
+from taking_over.releases import ask_git, find_commit
 
 
 @dataclass(frozen=True)
 class Release:
     collections: Path
     packages: Path
-
-
-def find_last_release() -> str:
-    releases = find_releases()
-    return releases[max(releases, key=lambda version: [int(number) for number in version.split(".")])]
 
 
 def call(*command: str | Path, directory: str | Path, **variables: str) -> None:
@@ -33,8 +28,8 @@ def call(*command: str | Path, directory: str | Path, **variables: str) -> None:
 
 
 def install_release(name: str) -> Release:
-    """name: a version or a commit. The installation stays for later runs."""
-    commit = ask_git("rev-parse", "--short=8", find_releases().get(name, name))
+    """name: a version, a commit, or `last`. The installation stays for later runs."""
+    commit = ask_git("rev-parse", "--short=8", find_commit(name))
     place = ROOT / ".cache/lives/releases" / commit
     release = Release(place / "collections", place / "packages")
     release.packages.mkdir(parents=True, exist_ok=True)

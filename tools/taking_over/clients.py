@@ -6,7 +6,7 @@ from __future__ import annotations
 import re
 
 from taking_over.commands import Failed, Operator, run_as, run_on
-from taking_over.feature import SINCE_1_5, Feature
+from taking_over.feature import SINCE_1_5, SINCE_2_0, Feature
 from taking_over.holdings import JOB_FILE
 from taking_over.inventory import TOOLS
 
@@ -21,13 +21,35 @@ def install_settings(operator: Operator, login: str, user: str) -> None:
         run_as(user, install, given=file.read_text(encoding="utf-8"))
 
 
+def keep_client() -> None:
+    run_on(TOOLS, f"install -D /usr/bin/aurora {OLD_CLIENT} && useradd --create-home eve")
+
+
 class OldClient(Feature):
-    """The user has no login, because reading needed none."""
+    """The user has the settings that the earlier release wrote, with a login."""
+
+    title, since = "the earlier client", SINCE_2_0
+    also_open = False
+
+    def switch_on(self) -> None:
+        keep_client()
+        install_settings(self.operator, "operator", "eve")
+        self.check()
+
+    def check(self) -> None:
+        for command in (f"job status {KEY}", f"update start {KEY} {JOB_FILE}", f"task logs {KEY}/0"):
+            run_as("eve", f"{OLD_CLIENT} {command}")
+        if (said := run_as("eve", f"{OLD_CLIENT} job run {KEY} -- echo ran")) != "ran\n":
+            raise Failed(f"`job run` of the earlier client printed {said!r}")
+
+
+class OldClientWithoutLogin(Feature):
+    """Before 2.0.0, reading needed no login."""
 
     title, since = "the earlier client", SINCE_1_5
 
     def switch_on(self) -> None:
-        run_on(TOOLS, f"install -D /usr/bin/aurora {OLD_CLIENT} && useradd --create-home eve")
+        keep_client()
         run_as("eve", "mkdir .aurora && cp /etc/aurora/clusters.json .aurora")
         run_as("eve", f"{OLD_CLIENT} job status {KEY}")
 

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any, ClassVar
 from urllib.parse import urlencode
 
-from taking_over.clients import OLD_CLIENT, OldClient, install_settings
+from taking_over.clients import OLD_CLIENT, OldClient, OldClientWithoutLogin, install_settings
 from taking_over.commands import MACHINES_DIRECTORY, PATIENCE, Failed, ask, run_as, run_on, wait_until_right
 from taking_over.feature import SINCE_1_5, Feature
 from taking_over.holdings import JOB_FILE
@@ -103,6 +103,17 @@ class Monitoring(Feature):
 
         wait_until_right(find_silent_targets)
         run_on(TOOLS, "amtool --alertmanager.url=http://localhost:9093 alert query")
+
+
+class JobMetrics(Monitoring):
+    """The exporter logs in to the scheduler for these, and is up without them."""
+
+    title, since = "monitoring, with the metrics of jobs", "roles/cluster_monitoring/files/job_metrics.py"
+
+    def check(self) -> None:
+        super().check()
+        samples = f"timestamp(aurora_job_tasks_pending) > {int(time.time())}"
+        wait_until_right(lambda: "" if self.query(samples) else "Prometheus has no new samples of the jobs")
 
 
 class NightlyBackup(Feature):
@@ -228,5 +239,7 @@ class Team(Feature):
 
 def choose_features(commit: str, is_open: bool) -> list[type[Feature]]:
     proxy = Proxy if is_open or has_file(commit, SINCE_1_5) else NamedProxy
-    features = (DataDisk, CloudInit, Tls, proxy, Route, OldClient, Team, Pipeline, NightlyBackup, Monitoring)
+    client = OldClient if has_file(commit, OldClient.since) else OldClientWithoutLogin
+    monitoring = JobMetrics if has_file(commit, JobMetrics.since) else Monitoring
+    features = (DataDisk, CloudInit, Tls, proxy, Route, client, Team, Pipeline, NightlyBackup, monitoring)
     return [feature for feature in features if has_file(commit, feature.since) and (feature.also_open or not is_open)]
