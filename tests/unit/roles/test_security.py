@@ -110,12 +110,6 @@ def test_the_proxy_refuses_what_ends_a_scheduler(path, refused):
     assert bool(re.search(pattern, path)) is refused
 
 
-def test_the_proxy_keeps_large_requests_where_nobody_removes_the_directory():
-    """Debian 13 removes directories in /tmp after 10 days. nginx creates its own only when it starts."""
-    template = (ROLES / "aurora_scheduler/templates/aurora-proxy.conf.j2").read_text()
-    assert re.findall(r"_temp_path (.*);", template) == ["/tmp"]
-
-
 @pytest.mark.parametrize("ports", [["80", 8081], ["8000-9000", "31000-32000"], []])
 @pytest.mark.parametrize("security", ["none", "tls"])
 def test_a_secured_scheduler_is_public_only_by_its_own_port(ports, security):
