@@ -11,3 +11,8 @@
     tasks_from: daemon/service
   vars:
     _common_about: "{{ __aurora_scheduler_about }}"
+
+- name: Record the proxy's port for the later calls of this run # the facts are from before the change
+  ansible.builtin.set_fact:
+    __aurora_scheduler_proxy_port: "{{ aurora_scheduler_tls_port if __aurora_scheduler_has_proxy else 0 }}"
+  when: not ansible_check_mode
