@@ -84,6 +84,7 @@
           check_mode: true
           register: __got_saved_jobs
           failed_when: false # a single scheduler is saved while it is down, too
+          delegate_to: "{{ __sources.aurora_scheduler | default(inventory_hostname) }}" # where it needs no proxy
           run_once: true
           when: "'aurora_scheduler' in __sources and 'mesos_master' in __sources"
 

@@ -25,5 +25,5 @@ EXAMPLES: |
   members: "{{ groups['mesos_master'] | aurora.cluster.members(hostvars, 'mesos_master') }}"
 RETURN:
   _value:
-    description: One dictionary for each machine, with C(host), C(ports) and, for schedulers, C(library_port).
+    description: One dictionary for each machine, with C(host), C(ports) and, for schedulers, C(library_port). One with the TLS proxy also has C(proxy_port).
     type: list

@@ -12,6 +12,7 @@ from collections.abc import Callable
 
 from ansible_collections.aurora.cluster.plugins.module_utils._aurora_api import wire
 from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import Refused, fetch, fetch_json
+from ansible_collections.aurora.cluster.plugins.module_utils._scheduler_port import NOT_LEADING, choose_port
 
 TIMEOUT = 30  # seconds to wait for a reply; a job with thousands of tasks is slow
 PAUSE = 1
@@ -20,6 +21,7 @@ MEMBER = {
     "host": {"type": "str", "required": True},
     "ports": {"type": "list", "elements": "int", "required": True},
     "library_port": {"type": "int"},
+    "proxy_port": {"type": "int"},
 }
 
 
@@ -28,7 +30,7 @@ class Declined(Exception):
 
 
 class Absent(Exception):
-    """The scheduler did not accept the call: it is not the leader, or nothing listens on its port."""
+    """The scheduler did not accept the call: it is not the leader, or it or its proxy does not answer."""
 
 
 def words(answer: dict) -> str:
@@ -36,28 +38,36 @@ def words(answer: dict) -> str:
     return "; ".join(filter(None, (detail.get("message", "") for detail in answer.get("details", []))))
 
 
-def ask(host: str, port: int, call: str, arguments: dict) -> dict:
+def ask(host: str, port: int, call: str, arguments: dict, proxy_port: int | None = None) -> dict:
     """Return the result of a call to one scheduler, or {} if the reply has no result. Raises the same errors as answer_to."""
-    [result] = (answer_to(host, port, call, arguments).get("result") or {"": {}}).values()
+    [result] = (answer_to(host, port, call, arguments, proxy_port).get("result") or {"": {}}).values()
     return result
 
 
-def answer_to(host: str, port: int, call: str, arguments: dict) -> dict:
+def answer_to(host: str, port: int, call: str, arguments: dict, proxy_port: int | None = None) -> dict:
     """Return a scheduler's full reply to a successful call. Raises Absent, Declined, or OSError if the outcome of the call is unknown."""
     post = wire.pack(wire.Message(call, wire.CALL, 0, arguments), wire.JSON)
+    try:
+        port = choose_port(host, port, proxy_port)
+    except urllib.error.URLError as error:
+        raise Absent(f"{host}: {error.reason}") from None
     try:
         status, body = fetch(host, port, "/api", TIMEOUT, post=post)
     except Refused as error:
         raise Declined(f"{host}:{port}: {error}") from None
     except urllib.error.URLError as error:  # the call was not even sent
         raise Absent(f"{host}:{port}: {error.reason}") from None
+    except (OSError, http.client.HTTPException) as error:
+        raise OSError(f"{host}:{port}: {call}: {error}") from error
     if status == 404:  # an embedded scheduler before 0.3.0
         try:
             return {"result": {call: fetch_json(host, port, f"/apibeta/{call}", TIMEOUT, post=arguments)}}
         except ValueError as error:
             raise Declined(str(error)) from None
-    if status in (307, 503):
-        raise Absent(f"{host}:{port} " + ("is not the leader" if status == 307 else "reports no leader yet"))
+        except (OSError, http.client.HTTPException) as error:
+            raise OSError(f"{host}:{port}: {call}: {getattr(error, 'reason', error)}") from error
+    if status in NOT_LEADING:
+        raise Absent(f"{host}:{port} {NOT_LEADING[status]}")
     if status != 200:
         raise Declined(f"{host}:{port}: /api returned HTTP {status} for {call}")
     values = wire.unpack(body, wire.JSON).values
@@ -76,6 +86,7 @@ class Leader:
     def __init__(self, members: list[dict], patience: float) -> None:
         """Store the schedulers to try. members: host and ports of each scheduler. patience: seconds to wait for a new leader."""
         self.places = [(member["host"], port) for member in members for port in member["ports"]]
+        self.proxy_ports = {member["host"]: member.get("proxy_port") for member in members}
         self.patience = patience
 
     def call(self, call: str, **arguments: object) -> dict:
@@ -86,17 +97,15 @@ class Leader:
         """Return the full reply, including its messages. Raises the same errors as `call`."""
         return self._asked(answer_to, call, arguments)
 
-    def _asked(self, way: Callable[[str, int, str, dict], dict], call: str, arguments: dict) -> dict:
+    def _asked(self, way: Callable[..., dict], call: str, arguments: dict) -> dict:
         end = time.monotonic() + self.patience
         while True:
             said = []
             for place in list(self.places):
                 try:
-                    found = way(*place, call, arguments)
+                    found = way(*place, call, arguments, self.proxy_ports[place[0]])
                 except Absent as error:
                     said.append(str(error))
-                except (OSError, http.client.HTTPException) as error:
-                    raise OSError(f"{place[0]}:{place[1]}: {call}: {getattr(error, 'reason', error)}") from None
                 else:
                     self.places.remove(place)
                     self.places.insert(0, place)  # the next call tries it first

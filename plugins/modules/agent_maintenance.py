@@ -50,6 +50,9 @@ options:
       library_port:
         description: The port of a scheduler's Mesos library, if the library has its own port.
         type: int
+      proxy_port:
+        description: The port of a scheduler's proxy. A login from another machine goes only there.
+        type: int
   schedulers:
     description: The Aurora schedulers, in the same form. Leave it empty if the cluster has no Aurora.
     type: list

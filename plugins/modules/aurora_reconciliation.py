@@ -33,6 +33,9 @@ options:
       library_port:
         description: The port of a scheduler's Mesos library, if the library has its own port.
         type: int
+      proxy_port:
+        description: The port of a scheduler's proxy. A login from another machine goes only there.
+        type: int
   masters:
     description: The Mesos masters, in the same form.
     type: list

@@ -32,6 +32,7 @@
     post: {}
   loop: "{{ __got_there.members.aurora_scheduler | default({}) | dict2items | selectattr('value.mode', 'equalto', 'leader') }}"
   loop_control: {label: "{{ item.key }}"}
+  delegate_to: "{{ item.key }}" # this port has no TLS for the login
   register: __got_jobs
   failed_when: false # the restore is done, and this only counts
   run_once: true

@@ -42,13 +42,15 @@ def group_policies(tasks: Iterable[Mapping[str, Any]]) -> dict[str, list[str]]:
     return {agent: sorted(jobs) for agent, jobs in sorted(found.items())}
 
 
-def find_policies(host: str, port: int, agents: list[str]) -> dict[str, list[str]]:
+def find_policies(host: str, port: int, agents: list[str], proxy_port: int | None) -> dict[str, list[str]]:
     """Ask the leading scheduler which jobs on the agents have a policy that it enforces. Raises the errors of _leader.ask and fetch_json."""
     # The embedded scheduler stores policies too, but has no JVM to report on.
     if not agents or "jvm_available_processors" not in fetch_json(host, port, "/vars.json", _leader.TIMEOUT):
         return {}
     query = {"slaveHosts": agents, "statuses": PROTECTED}
-    return group_policies(_leader.ask(host, port, "getTasksWithoutConfigs", {"query": query}).get("tasks", []))
+    return group_policies(
+        _leader.ask(host, port, "getTasksWithoutConfigs", {"query": query}, proxy_port).get("tasks", [])
+    )
 
 
 def list_jobs(policies: Mapping[str, list[str]]) -> list[str]:

@@ -58,14 +58,19 @@ def read_waiting_task(task: Mapping[str, Any], now: float) -> WaitingTask:
     return WaitingTask(job, name_instance(assigned["taskId"]), waited, penalty, task["status"] == "THROTTLED")
 
 
-def ask_waiting_tasks(seen: Mapping[str, Any], now: float, work: Work) -> list[WaitingTask]:
+def ask_waiting_tasks(
+    schedulers: list[dict[str, Any]], seen: Mapping[str, Any], now: float, work: Work
+) -> list[WaitingTask]:
     """Ask the leading scheduler once, and only if it counts waiting tasks."""
+    proxy_ports = {member["host"]: member.get("proxy_port") for member in schedulers}
     for host, answer in seen["members"].get("aurora_scheduler", {}).items():
         if count := sum(answer.get("waiting", {}).values()):
             query = {"statuses": ["PENDING", "THROTTLED"]}
             try:
-                tasks = _leader.ask(host, answer["port"], "getTasksWithoutConfigs", {"query": query})["tasks"]
-                return [read_waiting_task(task, now) for task in tasks]
+                found = _leader.ask(
+                    host, answer["port"], "getTasksWithoutConfigs", {"query": query}, proxy_ports.get(host)
+                )
+                return [read_waiting_task(task, now) for task in found["tasks"]]
             except (_leader.Absent, _leader.Declined, *REQUEST_ERRORS) as error:
                 work.unchecked.append(
                     f"the scheduler counts {count_tasks(int(count))} as waiting. How long is unknown: {error}"
@@ -145,7 +150,7 @@ def examine_work(
 ) -> Work:
     """members: see the module cluster_state. seen: what cluster_health.see returned for these members."""
     work = Work()
-    waiting = ask_waiting_tasks(seen, now, work)
+    waiting = ask_waiting_tasks(members.get("aurora_scheduler", []), seen, now, work)
     jobs = {task["name"] for task in seen["tasks"]} | {task.job for task in waiting}
     runs_tasks = any(answer.get("running") for answer in seen["members"].get("aurora_scheduler", {}).values())
     knows_jobs = ("mesos_master" in members and not seen.get("awaited")) or not runs_tasks

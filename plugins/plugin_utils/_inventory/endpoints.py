@@ -9,10 +9,12 @@ configuration. Each member has its own ports: the inventory's value, or else the
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, DAEMONS
 from ansible_collections.aurora.cluster.plugins.module_utils._hosts.entries import canonical
+from ansible_collections.aurora.cluster.plugins.module_utils._look.proxy import PROXY
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.facts import read_raw_variables, read_variable
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import (
     evaluate_in_role,
@@ -20,6 +22,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import default, role_of
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import TLS_PORT, may_have_proxy
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.shared import compute_once
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import drop_omitted
@@ -28,6 +31,7 @@ Hostvars = Mapping[str, Mapping[str, object]]
 Groups = Mapping[str, list]
 MESOS_PATH = "/mesos"
 FOREIGN_ZOOKEEPER = "aurora_cluster_zookeeper"
+STARTED_PROXY = "__aurora_scheduler_proxy_port"  # a fact of the role's service.yml
 NO_ZOOKEEPER = (
     f" Each role needs its hosts in the group of its own name, and ZooKeeper's servers in {FOREIGN_ZOOKEEPER} or in these lines:"
     "\n    [zookeeper:children]\n    YOUR_GROUP"
@@ -121,6 +125,25 @@ def mesos_zk(groups: Groups, hostvars: Hostvars) -> str:
     return next((str(url) for url in told if url), None) or zk_url(groups.get("zookeeper", []), MESOS_PATH, hostvars)
 
 
+def find_wanted_proxy_port(hostvars: Hostvars, host: str) -> int:
+    """Return the port of a scheduler's proxy at the end of this run, or 0 if it has no proxy."""
+    return int(str(setting(hostvars, {}, TLS_PORT, host))) if may_have_proxy(hostvars[host]) else 0
+
+
+def find_deployed_proxy_port(hostvars: Hostvars, host: str) -> int:
+    """Return the port of a scheduler's proxy at this point of the run, or 0 if it has no proxy. A stopped proxy counts."""
+    variables: Mapping[str, Any] = hostvars[host]
+    if STARTED_PROXY in variables:
+        return int(variables[STARTED_PROXY])
+    for entry in variables.get("_common_machine", {}).get("listening") or []:
+        if entry["unit"] == PROXY:
+            return int(entry["port"])
+    seen = find_look(variables, "aurora_scheduler")
+    if seen.get("settings") and PROXY not in seen["units"]:
+        return 0
+    return find_wanted_proxy_port(hostvars, host)
+
+
 def members(hosts: list[str], hostvars: Hostvars, component: str) -> list[dict[str, object]]:
     """Return host and ports of a component's members, in the format of the module component_health.
 
@@ -135,6 +158,8 @@ def members(hosts: list[str], hostvars: Hostvars, component: str) -> list[dict[s
         member: dict[str, object] = {"host": host, "ports": list(dict.fromkeys(ports))}
         if component == "aurora_scheduler":
             member["library_port"] = int(setting(hostvars, {}, "aurora_scheduler_libprocess_port", host))
+            if proxy_port := find_deployed_proxy_port(hostvars, host):
+                member["proxy_port"] = proxy_port
         found.append(member)
     return found
 

@@ -9,7 +9,11 @@ from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.routes import is_local
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import Groups, setting
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import (
+    Groups,
+    find_wanted_proxy_port,
+    setting,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import has_observer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import MACHINE, raw
@@ -35,6 +39,9 @@ def _pages(groups: Groups, hostvars: Any, tls: bool) -> Iterator[tuple[str, str,
                 yield name, host, str(port), url
                 if variable in JOB_PAGES:
                     label, page = JOB_PAGES[variable]
+                    # The scheduler's API needs the login, and its own port has no TLS.
+                    if tls and name == "aurora_scheduler" and (proxy_port := find_wanted_proxy_port(hostvars, host)):
+                        scheme, port = "https", proxy_port
                     yield label, host, str(port), f"{scheme}://{host}:{port}{page}"
 
 

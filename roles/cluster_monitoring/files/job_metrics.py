@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import functools
 import json
+import os
 import threading
 import time
 import urllib.error
@@ -44,13 +45,17 @@ class AbsentError(Exception):
 def request(url: str, post: bytes | None = None) -> bytes:
     parts = urlsplit(url)
     login = {**fetch.credentials(), "plain_ports": [parts.port] if parts.scheme == "http" else []}
+    if login.get("authority") and os.environ.get("TARGETS_HAVE_TLS") == "no":
+        raise AbsentError  # `secure` has written the new login, and writes the targets with TLS at its end
     try:
         status, body = fetch.fetch(
             parts.hostname or "", parts.port or 80, parts.path, TIMEOUTS[parts.path], post, login
         )
     except urllib.error.URLError as error:  # the request was not even sent
+        if parts.path == SCHEDULER and parts.scheme == "https":
+            raise  # no other target reports the proxy
         raise AbsentError from error
-    if status in (307, 404, 503):  # 404 is from an observer of 1.5.0, or from Apache's
+    if status in (307, 404, 502, 503):  # 404 is from an observer of 1.5.0, or from Apache's; 502 is from the proxy
         raise AbsentError
     if status != 200:
         raise ValueError(f"the target returned HTTP {status}")

@@ -14,6 +14,7 @@ __cluster_monitoring_exporter:
     ANNOUNCER_ENSEMBLE: "{{ __cluster_monitoring_announcing.ensemble }}"
     ANNOUNCER_PATH: "{{ __cluster_monitoring_announcing.path }}"
     ANNOUNCER_LOGIN: "{{ __cluster_monitoring_login_file | first | default(__cluster_monitoring_announcing.login) }}"
+    TARGETS_HAVE_TLS: "{{ 'yes' if _common_tls else 'no' }}"
   directories:
     - path: /usr/local/lib/cluster-exporter
     - path: /usr/local/lib/cluster-exporter/announcements

@@ -123,7 +123,7 @@ def test_a_refusal_is_told_in_the_schedulers_words(monkeypatch):
     answers(monkeypatch, (307, b""), (200, refusal))
     with pytest.raises(
         maintenance.Refused,
-        match="one: the scheduler is not the leader; two: the scheduler rejected the call: Subject look lacks permission",
+        match="one:8081: the scheduler is not the leader; two:8081: the scheduler rejected the call: Subject look lacks permission",
     ):
         maintenance.Aurora(SCHEDULERS).call("drainHosts", ["a"])
 
@@ -135,7 +135,7 @@ def test_an_exception_of_the_scheduler_keeps_its_message(monkeypatch):
         maintenance.Aurora(SCHEDULERS).call("drainHosts", ["a"])
 
 
-@pytest.mark.parametrize(("second", "passes"), [((503, b""), True), ((500, b""), False)])
+@pytest.mark.parametrize(("second", "passes"), [((503, b""), True), ((502, b""), True), ((500, b""), False)])
 def test_nobody_leads_for_a_while_only_where_nobody_refuses(monkeypatch, second, passes):
     answers(monkeypatch, (307, b""), second)
     with pytest.raises(maintenance.Refused) as refusal:

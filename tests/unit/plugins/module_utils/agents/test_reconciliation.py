@@ -27,7 +27,7 @@ def cluster(monkeypatch):
         "there": ["a", "a"],
     }
 
-    def ask(host, _port, call, _arguments):
+    def ask(host, _port, call, _arguments, _proxy_port):
         if host == "one":
             raise leader.Absent("one:8081 is not the leader")
         calls.append(call)

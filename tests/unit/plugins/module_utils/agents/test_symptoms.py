@@ -42,7 +42,7 @@ class Cluster:
         self.awaited = []
         self.error, self.running, self.has_master = None, 0, True
 
-    def ask(self, _host, _port, call, arguments):
+    def ask(self, _host, _port, call, arguments, _proxy_port):
         self.calls.append((call, arguments))
         if self.error:
             raise self.error  # pylint: disable=raising-bad-type  # tests set an exception

@@ -45,6 +45,21 @@ def test_targets_follow_the_inventory_s_ports_and_tls():
     assert not [url for url in found if ":1338" in url]
 
 
+@pytest.mark.parametrize(
+    ("variables", "url"),
+    [
+        ({}, "https://aurora-scheduler1:8443/api"),
+        ({"aurora_scheduler_tls_port": 9443}, "https://aurora-scheduler1:9443/api"),
+        ({"aurora_scheduler_tls_port": 0}, "http://aurora-scheduler1:8081/api"),
+        ({"_common_holds": ["proxy"]}, "http://aurora-scheduler1:8081/api"),
+    ],
+)
+def test_jobs_are_read_through_the_proxy(variables, url):
+    hosts, groups = cluster()
+    hosts["aurora-scheduler1"].update(variables, aurora_cluster_security="tls")
+    assert [found for found in urls(hosts, groups, tls=True) if found.endswith("/api")] == [url]
+
+
 def test_a_balancer_with_certificates_is_asked_when_they_expire():
     hosts, groups = cluster(cluster_balancer=2)
     hosts["cluster-balancer2"]["cluster_balancer_certificates"] = {"*": "authority"}
