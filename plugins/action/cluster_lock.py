@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import getpass
 import multiprocessing
 import os
 import socket
@@ -15,6 +14,7 @@ from ansible import context
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible_collections.aurora.cluster.plugins.module_utils._computer import computer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Action
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.user_name import find_user_name
 
 
 def hidden(pid: int) -> bool:
@@ -50,7 +50,7 @@ def this_run() -> dict:
     host = socket.gethostname()
     return {
         "id": f"{host}-{pid}-{started(pid)}",
-        "who": f"{getpass.getuser()}@{host}",
+        "who": f"{find_user_name()}@{host}",
         "computer": computer(),
         "pid": pid,
         "started": started(pid),

@@ -25,7 +25,7 @@ def _of_version(version: str) -> str:
 
 def _packages(source: Mapping[str, str], version: str) -> set[str]:
     """Return the kinds of the packages on the controller that a version with an asterisk may mean."""
-    directory = Path(source.get("directory") or "/dev/null").expanduser()
+    directory = Path(os.path.expanduser(source.get("directory") or "/dev/null"))
     found = set()
     for path in directory.glob("*.deb") if directory.is_dir() else []:
         try:

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The job that `aurora job run` makes of another job's task: the same surroundings, and one command in place of its processes."""
 
-import getpass
 import graphlib
 import itertools
 import json
@@ -13,6 +12,7 @@ from typing import Any
 from ..common.archive_command import COMMAND
 from ..common.packed_command import PACKED
 from .exit_codes import BAD_PARAMETER, Exit
+from .user import describe_owner
 
 Plain = dict[str, Any]
 MARK = "aurora-job-run"  # the key of the metadata by which a copy is known
@@ -88,7 +88,7 @@ def describe_copy(config: Plain, words: list[str], wanted: list[str]) -> Plain:
     job["health_check_config"] = {"port": ""}  # a kept process may use the port `health`
     ports = {port for process in task["processes"] for port in PORT.findall(process["cmdline"])}
     resources = [resource for resource in config["resources"] if "namedPort" not in resource]
-    owner = {"user": getpass.getuser()}
+    owner = describe_owner()
     copy = {name: value for name, value in config.items() if name != "slaPolicy"}
     copy |= {
         "job": key,

@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import os
+import pwd
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
@@ -86,3 +87,11 @@ def test_a_person_is_told_who_holds_it_since_when_and_what_to_do():
     )
     assert "-e aurora_cluster_take_over=true" in said
     assert action.sentence({}) == ""
+
+
+@pytest.mark.parametrize("name", ["", "ann@corp.example"])
+def test_a_uid_without_an_entry_can_hold_it(monkeypatch, name):
+    for variable in ("LOGNAME", "USER", "LNAME", "USERNAME"):
+        monkeypatch.setenv(variable, name)
+    monkeypatch.setattr(pwd, "getpwuid", {}.__getitem__)
+    assert action.this_run()["who"].rpartition("@")[0] == (name or str(os.getuid()))

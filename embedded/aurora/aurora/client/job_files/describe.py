@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a job of a job file, as plain data, becomes for the scheduler: a JobConfiguration and an update's settings."""
 
-import getpass
 import re
 from typing import Any
 
 from ...common.archive_command import read_command
+from ..user import describe_owner
 from .containers import JobError, camel
 from .images import told
 from .job_text import text_of
@@ -86,7 +86,7 @@ def configuration(job: dict[str, Any], ports: list[str], images: str | None = No
     """The JobConfiguration of a whole job, defaults included. ports are those that the scheduler has to choose; images is how
     the cluster runs them (images.py)."""
     check_archives(job)
-    executor, owner = job["executor_config"], {"user": getpass.getuser()}
+    executor, owner = job["executor_config"], describe_owner()
     data = text_of(job) if executor["name"] == EXECUTOR else executor["data"]
     task: dict[str, Any] = {
         "job": key_of(job),

@@ -1,0 +1,1 @@
+../../../../plugins/plugin_utils/_runtime/user_name.py
