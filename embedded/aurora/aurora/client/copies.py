@@ -10,13 +10,13 @@ import shlex
 from typing import Any
 
 from ..common.archive_command import COMMAND
+from ..common.copies import PROCESS
 from ..common.packed_command import PACKED
 from .exit_codes import BAD_PARAMETER, Exit
 from .user import describe_owner
 
 Plain = dict[str, Any]
 MARK = "aurora-job-run"  # the key of the metadata by which a copy is known
-PROCESS = "aurora-run"
 UNPACK = re.compile(rf"{COMMAND} .*|{PACKED.pattern}", re.DOTALL)
 PORT = re.compile(r"\{\{thermos\.ports\[([^{}]+)\]\}\}")
 # The executor starts a process again if a signal has ended it. The command must not run twice.

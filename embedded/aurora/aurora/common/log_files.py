@@ -11,6 +11,7 @@ from .sandbox_files import DROPPED
 Piece = dict[str, Any]
 PIECE, BACKWARDS = 256 * 1024, 64 * 1024  # bytes of one request
 MOST_FILES = 1000  # of one run
+LOST_OUTPUT = "a part of {} is missing, because the agent could not write it. Its disk may have been full"
 
 
 def is_same_file(before: Piece, now: Piece | None) -> bool:

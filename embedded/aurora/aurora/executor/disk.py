@@ -38,6 +38,9 @@ def watch_disk(runner: Runner) -> None:
         pause = min(pause * 2, DISK_INTERVAL)  # most of what a task brings along comes in its first minute
         deadline = time.monotonic() + pause
         while time.monotonic() < deadline and not runner.over.wait(LOG_INTERVAL):
+            if runner.checkpoint.has_unwritten_loss:
+                with contextlib.suppress(OSError):
+                    runner.checkpoint.write()
             if used + runner.output.measure_plain() - plain_before > limit:
                 break
             if logs.total - logs_before > logs.room * GROWTH:

@@ -42,8 +42,9 @@ def check(logger: Logger) -> None:
 class Output:
     """The output of all processes of a task."""
 
-    def __init__(self, sandbox: Sandbox, resources: Resources) -> None:
-        self.sandbox = sandbox
+    def __init__(self, sandbox: Sandbox, resources: Resources, on_loss: Callable[[str, str, OSError], None]) -> None:
+        """Any thread calls on_loss(process, stream, error) when a log file has not taken output."""
+        self.sandbox, self.on_loss = sandbox, on_loss
         self.files = LogFiles(sandbox.path, sandbox.user, resources.disk or math.inf, mesos_quota.is_enforced())
         self.pipe_sizes = [size for size in PIPE_SIZES if size <= resources.ram * PIPE_SHARE] or PIPE_SIZES[-1:]
         self.copiers: list[Copier] = []
@@ -63,7 +64,8 @@ class Output:
                     streams[stream] = self.open_plain(path)
                 else:
                     log = Log(self.files, path, logger.rotate if logger.mode == "rotate" else None)
-                    streams[stream] = self.open_pipe(log, console if logger.destination == "both" else None)
+                    on_loss = functools.partial(self.on_loss, name, stream)
+                    streams[stream] = self.open_pipe(log, console if logger.destination == "both" else None, on_loss)
                 ours.callback(os.close, streams[stream])
             yield streams
 
@@ -74,14 +76,14 @@ class Output:
         self.plain.append(path)
         return handle
 
-    def open_pipe(self, log: Log, console: int | None) -> int:
+    def open_pipe(self, log: Log, console: int | None, on_loss: Callable[[OSError], None]) -> int:
         source, target = os.pipe()
         for size in self.pipe_sizes:
             with contextlib.suppress(OSError):  # more than fs.pipe-max-size needs a capability
                 fcntl.fcntl(source, fcntl.F_SETPIPE_SZ, size)
                 break
         os.fchown(target, self.sandbox.user.pw_uid, -1)  # only its owner can open a pipe as /dev/stdout
-        self.copiers.append(Copier(source, log, console))
+        self.copiers.append(Copier(source, log, console, on_loss))
         return target
 
     def flush(self) -> None:
@@ -100,9 +102,9 @@ class Output:
 class Copier:
     """Empties a pipe until its last writer has ended. What cannot be written is lost, because the process must not wait."""
 
-    def __init__(self, pipe: int, log: Log, console: int | None) -> None:
+    def __init__(self, pipe: int, log: Log, console: int | None, on_loss: Callable[[OSError], None]) -> None:
         self.pipe, self.log, self.lock = pipe, log, threading.Lock()
-        self.user = log.files.user
+        self.user, self.on_loss = log.files.user, on_loss
         self.ways: list[Callable[[bytes], None]] = [log.write]
         if console is not None:
             self.ways.append(functools.partial(write_all, console))
@@ -144,3 +146,5 @@ class Copier:
                 if not self.lost:
                     say(f"cannot write process output for {self.log.path} ({error}); discarding what cannot be written")
                 self.lost = True
+                if data and way == self.log.write:
+                    self.on_loss(error)

@@ -12,6 +12,8 @@ import threading
 import time
 from typing import TYPE_CHECKING, Any
 
+from ..common.copies import PROCESS
+
 if TYPE_CHECKING:
     from .job import Assignment
     from .sandbox import Sandbox
@@ -56,6 +58,7 @@ class Checkpoint:
         self.processes: dict[str, dict[str, Any]] = {
             p["name"]: {**p, "state": WAITING, "code": None, "runs": []} for p in processes
         }
+        self.has_unwritten_loss = False
         self.write()
 
     def write(self, **changed: Any) -> None:
@@ -65,24 +68,42 @@ class Checkpoint:
             partial = self.path.with_name("task.partial")
             partial.write_text(json.dumps({**self.task, "processes": [*self.processes.values()]}))
             partial.replace(self.path)
+            self.has_unwritten_loss = False
+
+    def record(self, **changed: Any) -> None:
+        """An error makes the task LOST, and the scheduler runs it again. The command of `job run` must not run twice."""
+        try:
+            self.write(**changed)
+        except OSError as error:
+            if PROCESS not in self.processes:
+                raise
+            say(f"cannot write {self.path}: {error}")
+
+    def note_loss(self, name: str, stream: str) -> None:
+        """The disk is probably full now, so this waits for the next write."""
+        with self.lock:
+            streams = self.processes[name].setdefault("lost_streams", [])
+            if stream not in streams:
+                streams.append(stream)
+                self.has_unwritten_loss = True
 
     def begin(self, name: str, pid: int) -> None:
         process = self.processes[name]
         process["runs"].append({"state": RUNNING, "code": None, "pid": pid, "started": time.time(), "ended": None})
         process.update(state=RUNNING, code=None)
-        self.write()
+        self.record()
 
     def end(self, name: str, code: int) -> None:
         """A negative code is the signal that ended it."""
         state = KILLED if code < 0 else FAILED if code else SUCCESS
         self.processes[name]["runs"][-1].update(state=state, code=code, ended=time.time())
         self.processes[name].update(state=state, code=code)
-        self.write()
+        self.record()
 
     def fail(self, name: str) -> None:
         """The last run has failed, whatever its exit code."""
         self.processes[name]["state"] = self.processes[name]["runs"][-1]["state"] = FAILED
-        self.write()
+        self.record()
 
     def finish(self, state: str) -> None:
-        self.write(state=state, ended=time.time())
+        self.record(state=state, ended=time.time())

@@ -40,7 +40,7 @@ def brief(record: Record, used: Used) -> dict[str, Any]:
 
 def plain(record: Record) -> dict[str, Any]:
     """Return the task as its job file has it."""
-    kept = {"state", "code", "runs"}
+    kept = {"state", "code", "runs", "lost_streams"}
     processes = [{name: value for name, value in p.items() if name not in kept} for p in record["processes"]]
     return {**(record.get("task") or {}), "processes": processes}
 
@@ -68,4 +68,6 @@ def run(process: Record, number: int, used: dict[int, Used]) -> dict[str, Any]:
     said = {"process_name": process["name"], "process_run": number % len(process["runs"]), "state": found["state"]}
     times = {"start_time": found["started"], "stop_time": found["ended"], "return_code": found["code"]}
     said |= {name: value for name, value in times.items() if value is not None}
+    if lost := process.get("lost_streams"):  # of any run, because `task logs` prints all runs
+        said["lost_streams"] = lost
     return {**said, "used": measured(used[found["pid"]])} if found["pid"] in used else said

@@ -13,7 +13,7 @@ import time
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from ...common.log_files import Log
+from ...common.log_files import LOST_OUTPUT, Log
 from ...common.reasons import summarize_reason
 from ...common.states import TERMINAL
 from ..exit_codes import AUTH, BAD_CONFIG, BAD_PARAMETER, FAILED, Exit, tell
@@ -134,6 +134,8 @@ class Reader:
                 yield lines.end()
             elif idle and not lines.mark():
                 yield lines.flush()
+            if self.job.stream in run.get("lost_streams", ()):
+                self.note(f"process {name}: {LOST_OUTPUT.format(self.job.stream)}", once=True)
             if ended and not log.file:
                 self.note(f"process {name} has no file {self.job.stream}: check the destination of its Logger", True)
         self.tail = None if processes else self.tail  # a process that starts later is new as a whole

@@ -4,20 +4,23 @@
 import concurrent.futures
 import contextlib
 import functools
+import os
 import signal
 import sys
 import time
 from typing import Any, NoReturn
 
-from ...common.log_files import Log
+from ...common.copies import PROCESS
+from ...common.log_files import LOST_OUTPUT, Log
 from ...common.reasons import summarize_reason
 from ...common.states import KEY, TERMINAL, WAITING
-from ..copies import PROCESS, describe_copy
+from ..copies import describe_copy
 from ..exit_codes import BAD_PARAMETER, FAILED, NETWORK, TIMEOUT, Exit, tell, wait
 from ..observers import Observer
 from . import failures
 from .command import ACTIVE, BRIEF, Command, Task, created, has_been, id_of, instance_of
 from .jobs import KILL_LIMIT, gone
+from .standard_input import InputWatch, refuse_unread_file
 
 PAUSE = 0.5  # seconds between two requests for news
 PENDING_LIMIT = 120  # seconds
@@ -75,6 +78,14 @@ class Output:
         self.has_gap = True
         tell(f"WARNING: {text}")
 
+    def check_whole(self) -> None:
+        """Call it after the last read. The executor creates both files first, so the command has removed a missing one."""
+        for name, log in self.logs.items():
+            if name in self.run.get("lost_streams", ()):
+                self.note_gap(LOST_OUTPUT.format(name))
+            elif "return_code" in self.run and not log.file:
+                self.note_gap(f"the sandbox has no file .logs/{PROCESS}/0/{name}")
+
     def read(self) -> None:
         """Print what is new. The command goes on if the observer does not answer."""
         try:
@@ -109,6 +120,7 @@ class Run:
         self.command, self.begun = command, time.monotonic()
         self.output: Output | None = None
         self.reason = ""  # why it waits, as last printed
+        self.input = InputWatch()
 
     def check_waiting(self, task: Task) -> None:
         waited, limit = time.monotonic() - self.begun, self.command.options.pending_timeout or PENDING_LIMIT
@@ -125,6 +137,7 @@ class Run:
         """Return the task once it has ended by itself. Raises Exit if it cannot."""
         while True:
             tasks = self.command.tasks()
+            self.input.look()
             if not (task := next((task for task in tasks if not task.get("ancestorId")), None)):
                 raise Exit(FAILED, "The copy was killed, and the scheduler has no record of it")
             if not self.output and task["assignedTask"].get("slaveHost"):
@@ -166,11 +179,13 @@ class Run:
             if output.error:
                 logs = f"For its output, run: aurora task logs {self.command.name}"
                 raise Exit(output.error.code, f"{failures.describe_failure(task)}\n{logs}")
+            output.check_whole()
             code = output.run.get("return_code", 0)
         reason = summarize_reason(task)
         if task["status"] == "FINISHED":
             if not output or output.has_gap or "return_code" not in output.run:
-                raise Exit(FAILED, "The command succeeded, but its output is incomplete. Give the job more disk")
+                remedy = "Check that the job has enough disk, and that the agent's disk is not full"
+                raise Exit(FAILED, f"The command succeeded, but its output is incomplete. {remedy}")
         elif not code:
             raise Exit(FAILED, "\n".join(["The copy failed.", *failures.explain(self.command, [task])]))
         elif not reason.startswith(f"Failed processes: {PROCESS} "):  # such as the memory
@@ -180,9 +195,12 @@ class Run:
 
 def run(command: Command) -> None:
     words = read_words(command)
+    refuse_unread_file()
     description = describe_copy(find_config(command), words, command.options.kept)
     command.job = description["key"]
     command.name = "/".join([command.cluster, *(command.job[part] for part in KEY)])
+    if not sys.stderr:  # the shell has closed it, and print would take stdout in its place
+        sys.stderr = open(os.devnull, "w")  # noqa: SIM115 - until the program ends
     for stream in (sys.stdout, sys.stderr):
         with contextlib.suppress(AttributeError):  # the shell has closed it
             stream.reconfigure(encoding="utf-8", errors="surrogateescape")  # type: ignore[union-attr]

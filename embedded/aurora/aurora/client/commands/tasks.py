@@ -12,6 +12,7 @@ from typing import Any
 from ..clusters import entry_of
 from ..exit_codes import BAD_CONFIG, BAD_PARAMETER, FAILED, Exit, tell
 from .command import LIVE, Command, Task, parse
+from .standard_input import InputWatch
 
 NO_SHELL = "This account is currently not available"  # what nologin says, the shell of roles such as www-data
 
@@ -83,9 +84,12 @@ def run(command: Command) -> None:
         done = subprocess.run(call, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
         return task["assignedTask"]["slaveHost"], done
 
+    watch = InputWatch()
+    watch.look()
     with concurrent.futures.ThreadPoolExecutor(command.options.threads) as pool:
         closed, failed, shut_out = 0, 0, False
         for host, done in pool.map(one, tasks):
+            watch.look()
             print(*(f"{host}:  {line}" for line in done.stdout.splitlines()), sep="\n", flush=True)
             if done.returncode not in (0, 255):
                 failed += 1
