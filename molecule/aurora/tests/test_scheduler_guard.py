@@ -141,6 +141,13 @@ def test_reading_needs_a_login():
     assert request(leader(), "/apibeta/getJobs", b"{}", **login, Origin="https://example.org")[0] == 415
 
 
+def test_a_large_call_gets_its_redirect_or_refusal():
+    follower = next(name for name in NAMES if name != leader())
+    for password, status in ((f"password-of-{MEMBER}", 307), ("wrong", 401)):
+        login = "Basic " + base64.b64encode(f"{MEMBER}:{password}".encode()).decode()
+        assert request(follower, "/api", b" " * 20_000_000, Authorization=login)[0] == status
+
+
 def test_a_module_of_the_user_is_loaded_too():
     logged = CLUSTER.machine("one").check_output("journalctl -u aurora-scheduler -o cat -g interceptor_modules: -n 1")
     assert f"[class {OWN_MODULE}, class aurora.cluster.SchedulerGuard]" in logged

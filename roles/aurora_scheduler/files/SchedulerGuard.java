@@ -19,7 +19,10 @@ import java.util.Collections;
 import java.util.Objects;
 import java.util.Set;
 import javax.servlet.FilterChain;
+import javax.servlet.FilterConfig;
 import javax.servlet.ServletException;
+import javax.servlet.ServletRequest;
+import javax.servlet.ServletResponse;
 import javax.servlet.http.HttpServlet;
 import javax.servlet.http.HttpServletRequest;
 import javax.servlet.http.HttpServletResponse;
@@ -46,8 +49,9 @@ import org.apache.aurora.scheduler.thrift.aop.AopModule;
 import org.apache.shiro.SecurityUtils;
 import org.apache.shiro.authz.UnauthenticatedException;
 import org.apache.shiro.guice.web.GuiceShiroFilter;
+import org.apache.shiro.web.filter.mgt.FilterChainResolver;
 
-/** Closes five holes of the upstream scheduler. guard_loader.py loads it. */
+/** Closes holes of the upstream scheduler. guard_loader.py loads it. */
 public class SchedulerGuard extends ServletModule {
   @Override
   protected void configureServlets() {
@@ -56,6 +60,7 @@ public class SchedulerGuard extends ServletModule {
     if ("closed".equals(System.getenv("AURORA_ADMIN_PAGES"))) {
       closeAdminPages();
     }
+    filter("*").through(new BodyReader());
     if ("closed".equals(System.getenv("AURORA_READING"))) {
       filter("*").through(new LoginFilter());
     }
@@ -128,6 +133,48 @@ public class SchedulerGuard extends ServletModule {
     });
   }
 
+  /**
+   * Reads the rest of a request that was redirected or refused. Otherwise Jetty resets the connection, and a client or proxy
+   * that is still sending misses the answer.
+   */
+  static class BodyReader extends AbstractFilter {
+    @Inject
+    Injector injector;
+
+    /** On /api, Shiro comes before this filter, so a wrong password never gets here. */
+    @Override
+    public void init(FilterConfig config) {
+      Binding<GuiceShiroFilter> binding = injector.getExistingBinding(Key.get(GuiceShiroFilter.class));
+      if (binding == null) {
+        return;
+      }
+      GuiceShiroFilter shiro = binding.getProvider().get();
+      FilterChainResolver resolver = shiro.getFilterChainResolver();
+      shiro.setFilterChainResolver((request, response, rest) -> {
+        FilterChain chain = resolver.getChain(request, response, rest);
+        return chain == null ? null : (checked, answer) -> answerAndRead(checked, answer, chain);
+      });
+    }
+
+    @Override
+    protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+        throws IOException, ServletException {
+      answerAndRead(request, response, chain);
+    }
+
+    private static void answerAndRead(ServletRequest request, ServletResponse response, FilterChain chain)
+        throws IOException, ServletException {
+      chain.doFilter(request, response);
+      if (((HttpServletResponse) response).getStatus() >= HttpServletResponse.SC_MULTIPLE_CHOICES) {
+        try {
+          request.getInputStream().skip(Long.MAX_VALUE);
+        } catch (IOException | IllegalStateException ignored) {
+          // The client has left, or a page has taken the body as text.
+        }
+      }
+    }
+  }
+
   /** Asks for a login on every path that is not known to be harmless. Upstream asks only for changes through /api. */
   static class LoginFilter extends AbstractFilter {
     // Compared with the path as it was sent, so any other spelling needs a login. closeAdminPages decides on the last three.
@@ -149,7 +196,6 @@ public class SchedulerGuard extends ServletModule {
       } else {
         shiro.getProvider().get().doFilter(request, response, (checked, answer) -> {
           if (!SecurityUtils.getSubject().isAuthenticated()) {
-            checked.getInputStream().skip(Long.MAX_VALUE); // a client that is still sending would miss the answer
             throw new UnauthenticatedException(); // Shiro answers with the challenge of its mechanism
           }
           chain.doFilter(checked, answer);
