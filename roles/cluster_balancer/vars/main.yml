@@ -34,7 +34,7 @@ __cluster_balancer_about:
       exec_start: "{{ __cluster_balancer_watcher }} watch"
       # At shutdown, it then runs for as long as HAProxy does.
       unit_section: {Before: cluster-balancer.service}
-      service_section: "{{ __cluster_balancer_service_section }}"
+      service_section: "{{ __cluster_balancer_service_section | combine({'PrivateTmp': 'yes'}) }}"
       environment_file: /etc/default/cluster-balancer-watcher
       environment: {}
       directories:
@@ -55,7 +55,6 @@ __cluster_balancer_working: /etc/aurora-cluster/working-balancer.tar # exists on
 __cluster_balancer_watcher: /usr/bin/python3 -B /usr/local/lib/cluster-balancer/watcher.py /etc/cluster-balancer {{ __cluster_balancer_state }}
 __cluster_balancer_service_section:
   NoNewPrivileges: "yes"
-  PrivateTmp: "yes"
   ProtectHome: "yes"
   ProtectSystem: full
 __cluster_balancer_haproxy_section:
@@ -67,6 +66,8 @@ __cluster_balancer_haproxy_section:
   LimitNOFILE: 65536
   SuccessExitStatus: 143
   SyslogLevel: notice # above the access log, which `collect` leaves out
+  # PrivateTmp is a directory in the machine's /tmp. Once that has been emptied, systemd can run neither ExecReload nor ExecStop.
+  TemporaryFileSystem: /tmp:mode=1777 /var/tmp:mode=1777
   TimeoutStopSec: "{{ 'cluster_balancer_stop_wait' | aurora.cluster._read + 60 }}"
 
 # The executors' login for ZooKeeper, if the user has set one: from mesos_slave_files, or else the file at the same path on this machine.

@@ -110,6 +110,16 @@ def test_the_proxy_refuses_what_ends_a_scheduler(path, refused):
     assert bool(re.search(pattern, path)) is refused
 
 
+def test_the_proxy_and_the_balancers_reload_need_nothing_in_the_machines_tmp():
+    """With PrivateTmp, systemd starts no command of a running unit once /tmp has been emptied."""
+    balancer = yaml.safe_load((ROLES / "cluster_balancer/vars/main.yml").read_text())
+    proxy = yaml.safe_load((ROLES / "aurora_scheduler/vars/main.yml").read_text())["__aurora_scheduler_proxy"]
+    reloaded = balancer["__cluster_balancer_service_section"] | balancer["__cluster_balancer_haproxy_section"]
+    for section in (reloaded, proxy["service_section"]):
+        assert "PrivateTmp" not in section
+        assert [mount.partition(":")[0] for mount in section["TemporaryFileSystem"].split()] == ["/tmp", "/var/tmp"]
+
+
 @pytest.mark.parametrize("ports", [["80", 8081], ["8000-9000", "31000-32000"], []])
 @pytest.mark.parametrize("security", ["none", "tls"])
 def test_a_secured_scheduler_is_public_only_by_its_own_port(ports, security):
