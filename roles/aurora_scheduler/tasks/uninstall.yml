@@ -11,9 +11,7 @@
     path: /usr/local/lib/aurora-cluster-java
     state: absent
 
-# The package stays, and may serve something else from now on.
-- name: Unmask nginx.service
-  ansible.builtin.systemd_service:
-    name: nginx.service
-    masked: false
+# The package stays, and so does its mask, which may be the user's.
+- name: Keep Debian's nginx off
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/_keep_nginx_off.yml"
   when: __aurora_scheduler_has_proxy and ansible_facts['aurora_cluster_aurora_scheduler'].ownership.deployed

@@ -67,10 +67,7 @@ TASKS = {
     "roles/_common/tasks/state/unpack_directory.yml": (1, STATE),
     "roles/_common/tasks/daemon/uninstall.yml": (1, "only if the fact ownership says that the component was deployed"),
     "roles/aurora_scheduler/tasks/install.yml": (1, "masks only a unit that does not exist yet"),
-    "roles/aurora_scheduler/tasks/uninstall.yml": (
-        2,
-        f"only if the fact ownership says that the component was deployed; {NAMED}",
-    ),
+    "roles/aurora_scheduler/tasks/uninstall.yml": (1, NAMED),
     "roles/cluster_balancer/tasks/configure.yml": (1, NAMED),
     "roles/cluster_monitoring/tasks/_node_exporter.yml": (1, NAMED),
     "roles/cluster_monitoring/tasks/_remove_targets.yml": (1, "only a file with the labels that the role writes"),
