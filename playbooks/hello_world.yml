@@ -92,7 +92,7 @@
         argv: "{{ ['sh', '-c', __script, 'sh'] + 'examples' | aurora.cluster._list_examples }}"
         expand_argument_vars: false
       vars:
-        __script: cd && pwd && for name; do [ -e "$name" ] || [ -L "$name" ] || echo "$name"; done
+        __script: cd ~root && pwd && for name; do [ -e "$name" ] || [ -L "$name" ] || echo "$name"; done
       register: __examples
       check_mode: false
       changed_when: false

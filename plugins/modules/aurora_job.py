@@ -208,6 +208,7 @@ import time
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
+from ansible_collections.aurora.cluster.plugins.module_utils._netrc import use_root_home
 from ansible_collections.aurora.cluster.plugins.module_utils._packing import CONTENT_FILE, extract_archives
 
 NETWORK = 7  # the client's code for a scheduler that cannot be found
@@ -408,6 +409,7 @@ def main() -> None:
     )
     state, check_mode = module.params["state"], module.check_mode
     refuse_bad_values(module)
+    use_root_home()
     client = module.get_bin_path(module.params["client"], required=not check_mode)
     if not client:
         module.exit_json(changed=state != "absent", tasks=[])

@@ -202,6 +202,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports impo
 from ansible_collections.aurora.cluster.plugins.module_utils._jobs.stderr import read_stderr
 from ansible_collections.aurora.cluster.plugins.module_utils._jobs.users import find_missing_users
 from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import credentials
+from ansible_collections.aurora.cluster.plugins.module_utils._netrc import use_root_home
 
 PYTHON = "/usr/bin/python3"  # as the clients begin
 WANTED = "aurora/client/deploy/isolation.py"  # in the client's archive
@@ -307,6 +308,7 @@ def main() -> None:
         module.fail_json(msg="Nothing has been changed. at_once (jobs_at_once) must be at least 1.")
     if module.params["pending_timeout"] < 0:
         module.fail_json(msg="Nothing has been changed. pending_timeout (jobs_pending_timeout) must not be negative.")
+    use_root_home()
     client, step, wanted = Client(module), module.params["step"] or {}, module.params
     if "stderr" in step:
         module.exit_json(changed=False, lines=read_stderr(**step["stderr"]))

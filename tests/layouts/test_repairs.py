@@ -33,11 +33,12 @@ def test_missing_programs_and_names_come_back(empty_network, request):
 
     play("site")
     remove("aurora-scheduler", SCHEDULER)
-    cluster.run_command("one", "echo 127.0.0.1 localhost >/etc/hosts")
+    cluster.run_command("one", "echo 127.0.0.1 localhost >/etc/hosts && rm /root/.netrc")
     said = play("site")
+    assert "devtools one install changed: .netrc" in said
     assert f"aurora_scheduler one install missing: {SCHEDULER}" in said
     assert "hosts one repair" in said
-    cluster.run_command("one", f"test -x {SCHEDULER} && grep one /etc/hosts")
+    cluster.run_command("one", f"test -x {SCHEDULER} && grep one /etc/hosts && grep operator /root/.netrc")
 
     remove("aurora-tools", CLIENT)
     assert f"missing: {CLIENT}" in play()

@@ -23,6 +23,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.backup 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._packages import releases
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets
 from power_cut import mount_disk, run
+from root_home import make_python
 from run_ansible import run_ansible
 
 ROOT = Path(__file__).parents[2]
@@ -113,7 +114,7 @@ def test_the_own_lines_of_netrc_survive(disk, tmp_path):
     variables = {"_common_secured": True, "_common_login": True, "_common_secrets": {"operator": "x"}}
     tasks = [{**task, "vars": variables} for task in include("security/netrc")]
     schedulers = {"ansible.builtin.group_by": {"key": "aurora_scheduler"}}
-    play(tmp_path, [schedulers, {"block": tasks, "environment": {"HOME": str(disk.path)}}], {})
+    play(tmp_path, [schedulers, *tasks], {"ansible_python_interpreter": make_python(tmp_path, disk.path)})
     assert disk.cut_power()[".netrc"].startswith(b"machine mine\n# BEGIN")
 
 

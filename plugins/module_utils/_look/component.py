@@ -24,6 +24,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look.answer import
 from ansible_collections.aurora.cluster.plugins.module_utils._look.data import list_their_data, state_of
 from ansible_collections.aurora.cluster.plugins.module_utils._look.mounts import see_mounts
 from ansible_collections.aurora.cluster.plugins.module_utils._look.parent_directories import OPEN, cut_off, left_wrong
+from ansible_collections.aurora.cluster.plugins.module_utils._netrc import compare_netrc
 from ansible_collections.aurora.cluster.plugins.module_utils._ownership import Ownership, list_recorded_packages
 from ansible_collections.aurora.cluster.plugins.module_utils._stored.damage import judge_history
 from ansible_collections.aurora.cluster.plugins.module_utils._stored.history import History
@@ -97,6 +98,8 @@ def _add_files(run: look.Run, params: dict, seen: dict) -> None:
         seen["job_roles"] = {"changes": changes, "conflicts": _job_roles.find_conflicts(roles)}
     if params.get("claim"):
         seen["ownership"] = Ownership(**params["claim"]).describe(run, list_changing(seen))
+    if params.get("netrc"):  # after the ownership, because the rest of that file is the user's
+        seen["differs"].update(compare_netrc(**params["netrc"]))
     seen["foreign"] = look.digests_below(params["foreign"])
     seen["missing"] = [path for path in params["needed"] if not os.path.exists(path)]
 

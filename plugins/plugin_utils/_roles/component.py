@@ -16,6 +16,7 @@ import jinja2
 from ansible_collections.aurora.cluster.plugins.module_utils import _job_roles
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.module_utils._look.look import meaning
+from ansible_collections.aurora.cluster.plugins.module_utils._netrc import describe_block
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.settings import holds_secret
 
 TEMPLATES = Path(__file__).parents[3] / "roles/_common/templates"
@@ -156,6 +157,8 @@ class Component:
         if "settings" in self.about:
             settings = self.about["settings"]
             options["settings"] = {**settings, "names": [*settings["names"], "security"]}
+        if block := self.about.get("netrc"):
+            options["netrc"] = describe_block(block)
         return {
             **options,
             "claim": self.claim(),
@@ -180,7 +183,7 @@ class Component:
         directories = {
             path: rights for daemon in self.daemons for path, rights in daemon.get("directories", {}).items()
         }
-        mounts = seen.get("mounts") or {}
+        mounts, netrc = seen.get("mounts") or {}, self.about.get("netrc")
         checked = {
             "component": self.about["component"],
             "directories": self.about.get("state", {}).get("directories", []),
@@ -195,6 +198,7 @@ class Component:
             "claim": self.claim(),
             **({"mounts": checked} if checked["units"] else {}),
             **({"job_roles": self.about["job_roles"]} if "job_roles" in self.about else {}),
+            **({"netrc": base64.b64encode(netrc.encode()).decode()} if netrc else {}),
         }
 
     def to_remove(self, seen: Mapping[str, Any]) -> dict[str, Any]:

@@ -4,7 +4,7 @@
   block:
     - name: Wait until a client can list the jobs
       ansible.builtin.command:
-        argv: [aurora, job, list, "{{ devtools_cluster_name }}"]
+        argv: [sh, -c, 'HOME=~root aurora job list "$1"', sh, "{{ devtools_cluster_name }}"] # sudo may keep its caller's HOME
       register: __devtools_answer
       until: __devtools_answer.rc == 0
       retries: "{{ devtools_health_timeout }}"

@@ -9,6 +9,7 @@ __devtools_about:
     - path: "{{ devtools_clusters_file }}"
       template: clusters.json.j2
       form: json
+  netrc: "{{ _common_netrc if _common_secured else '' }}" # root's login
   links: "{{ ['/usr/local/bin/aurora', '/usr/local/bin/aurora-admin'] if devtools_install_method == 'archive' else [] }}"
   programs:
     - install_method: "{{ devtools_install_method }}"

@@ -6,11 +6,11 @@ from __future__ import annotations
 import base64
 import json
 import os
-import sys
 from pathlib import Path
 
 import pytest
 import yaml
+from root_home import make_python
 from run_ansible import run_ansible
 
 pytestmark = [pytest.mark.ansible, pytest.mark.system]  # the files belong to root
@@ -25,8 +25,9 @@ def home(tmp_path):
 
 
 def play(home, tasks, *options, callback="aurora.cluster.brief", **variables):
-    variables |= {"ansible_python_interpreter": sys.executable, "ansible_pipelining": True}
-    only = {"hosts": "all", "gather_facts": False, "environment": {"HOME": str(home)}, "vars": variables}
+    variables |= {"ansible_python_interpreter": make_python(home.parent, home), "ansible_pipelining": True}
+    caller = {"HOME": str(home.with_name("admin"))}  # as after `sudo -E`
+    only = {"hosts": "all", "gather_facts": False, "environment": caller, "vars": variables}
     playbook = home.with_name("play.yml")
     playbook.write_text(json.dumps([{**only, "tasks": tasks}]))
     home.with_name("hosts").write_text("[aurora_scheduler]\none\n")

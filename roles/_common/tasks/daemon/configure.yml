@@ -6,4 +6,3 @@
 - name: "Write the configuration and systemd units for {{ _common_about.title }}"
   aurora.cluster.component_files:
     role: "{{ _common_about.component }}"
-    netrc: "{{ '_common_netrc' if _common_about.component == 'devtools' and _common_secured else omit }}"
