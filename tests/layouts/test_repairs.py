@@ -15,7 +15,7 @@ SCHEDULER, CLIENT = "/usr/sbin/aurora-scheduler", "/usr/bin/aurora"
 
 @pytest.mark.operation
 def test_missing_programs_and_names_come_back(empty_network, request):
-    cluster = Cluster(Layout("one machine"))
+    cluster = Cluster(Layout("one machine", security="tls"))
     request.addfinalizer(cluster.remove)
     own = cluster.home / "own.yml"
     role = {"role": "aurora.cluster.devtools", "devtools_health_timeout": 2}
