@@ -41,6 +41,40 @@ def deploy(cluster):
         (cluster.home / "deployed").touch()
 
 
+@pytest.fixture
+def brief(cluster, monkeypatch):
+    monkeypatch.setitem(cluster.environment, "ANSIBLE_STDOUT_CALLBACK", "aurora.cluster.brief")
+
+
+def set_variables(cluster, line):
+    """Return the arguments that add a line to the inventory."""
+    (cluster.home / "more.ini").write_text(f"{line}\n")
+    return f"-i {cluster.home}/more.ini"
+
+
+def test_client_settings_are_written_while_the_first_scheduler_is_down(cluster):
+    down = set_variables(cluster, "one ansible_host=192.0.2.9 cluster_address=192.0.2.1")
+    leader = "/run/layouts/cluster/aurora-scheduler@one"
+    cluster.run_command("two", f"mv {leader} /etc/leader")
+    try:
+        play(cluster, "client_settings", down)
+    finally:
+        cluster.run_command("two", f"mv /etc/leader {leader}")
+    [settings] = json.loads((cluster.home / "client-settings/everybody/example.json").read_text())
+    assert len(settings["scheduler_uris"]) == 3
+
+
+@pytest.mark.usefixtures("brief")
+def test_a_drain_that_times_out_shows_its_error(cluster):
+    cluster.run_command("two", "touch /run/layouts/cluster/stuck=two")
+    try:
+        said = play(cluster, "drain", "-e machines=two -e mesos_slave_drain_timeout=1", fails=True)
+    finally:
+        cluster.run_command("two", "rm /run/layouts/cluster/stuck=two")
+    play(cluster, "undrain", "-e machines=two")
+    assert "mesos_slave_drain_timeout" in said.partition("The drain failed")[0].partition("ERROR")[2], said
+
+
 def test_a_drain_fails_while_tasks_outlive_their_agent(cluster):
     task = f"mkdir -p {EXECUTOR}/tasks/web {EXECUTOR}/pids; echo 1 >{EXECUTOR}/pids/forked.pid"
     run_on(cluster, "two", f"systemctl stop mesos-agent; {task}")

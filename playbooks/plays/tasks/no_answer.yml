@@ -1,6 +1,5 @@
 ---
 # Follows a task that may have exceeded `_run_timeout`. A task with ignore_errors passes its result in `_run_answer`.
-# A rescue includes this file, and does not import it, so that the callback brief still shows the task's own error.
 - name: Handle a task that has failed
   when: _run_answer is not defined or _run_answer is failed
   block:

@@ -45,5 +45,7 @@
 
     - name: Report why the backup is not unpacked
       ansible.builtin.fail:
-        msg: "No daemon was stopped, and no state was replaced, because the backup cannot be unpacked. {{ __aurora_cluster_unpack_errors | join(' ') }}"
+        msg: >-
+          No daemon was stopped, and no state was replaced, because the backup cannot be unpacked. {{ __aurora_cluster_unpack_errors | join(' ') }}
+          See the error above.
       run_once: true

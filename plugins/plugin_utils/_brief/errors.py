@@ -13,6 +13,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._brief.reasons impo
 
 FAILS = {"ansible.builtin.fail", "ansible.legacy.fail", "fail"}
 SEE_ABOVE = "See the error above."  # of a rescue that only keeps its machine failed
+REFERS = "see the error above"
 
 
 @dataclass
@@ -32,14 +33,16 @@ class Failure:
 
 def _blocks(task: Task) -> Iterator[tuple[Block, bool]]:
     """Yield each block with a rescue that a task is in, and whether it is in the rescue."""
-    child, parent = task, getattr(task, "_parent", None)
+    # An import stands between a block and its child, so the child is any of the task's ancestors.
+    inner, parent = {task._uuid}, getattr(task, "_parent", None)
     while parent is not None:
         if isinstance(parent, Block) and parent.rescue:
-            if any(other._uuid == child._uuid for other in parent.rescue):
+            if any(other._uuid in inner for other in parent.rescue):
                 yield parent, True
-            elif any(other._uuid == child._uuid for other in parent.block):
+            elif any(other._uuid in inner for other in parent.block):
                 yield parent, False
-        child, parent = parent, getattr(parent, "_parent", None)
+        inner.add(parent._uuid)
+        parent = getattr(parent, "_parent", None)
 
 
 class Errors:
@@ -70,6 +73,9 @@ class Errors:
         guarded = [other for other in self._rescued if other.guards & failure.rescues]
         # With any_errors_fatal, a machine can run the rescue for the failure of another machine.
         causes = [other for other in guarded if other.host == host] or guarded
+        # A rescue may only record the failure, which a later task reports.
+        if not causes and not self._found and REFERS in text.lower():
+            causes = self._list_last_rescued()
         self._rescued = [other for other in self._rescued if other not in causes]
         chain = causes if text == SEE_ABOVE and (causes or self._found) else [*causes, failure]
         for number, one in enumerate(chain):
@@ -78,6 +84,17 @@ class Errors:
             if any(later.host == one.host and is_in(one.text, later.text) for later in chain[number + 1 :]):
                 one.text = ""
         self._found += chain
+
+    def add_note(self, title: str, text: str) -> None:
+        """Take an error that no task has had."""
+        self._found.append(Failure("", "", title, text))
+
+    def _list_last_rescued(self) -> list[Failure]:
+        return [failure for failure in self._rescued if failure.guards & self._rescued[-1].guards]
+
+    def admit_last_rescued(self) -> None:
+        """Count the failures of the last block that was rescued."""
+        self._found += self._list_last_rescued()
 
     def admit(self, hosts: set[str]) -> None:
         """Count the failures of machines that were not rescued after all."""

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import copy
 import functools
+import inspect
 import multiprocessing
 import os
 from collections.abc import Collection, Mapping
@@ -63,6 +64,17 @@ def find_play() -> Play | None:
         return Play(play._uuid, play.get_path().rpartition(":")[0])
     except AttributeError:
         return None
+
+
+def find_failed_hosts() -> set[str]:
+    """Return the hosts that Ansible counts as failed, or none if that is unknown. Only a callback can ask.
+
+    No event and no statistic tells a callback that any_errors_fatal or run_once has failed a host.
+    """
+    frame = inspect.currentframe()
+    while frame and frame.f_code.co_name != "send_callback":
+        frame = frame.f_back
+    return set(getattr(frame and frame.f_locals.get("self"), "_failed_hosts", ()))
 
 
 def drop_omitted(value: Any) -> Any:

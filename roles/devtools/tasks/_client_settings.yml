@@ -16,6 +16,7 @@
 - name: Ask the schedulers
   when: "'aurora_scheduler' in group_names"
   ignore_unreachable: true
+  any_errors_fatal: false # or Ansible would end the run at an unreachable machine
   check_mode: false
   block:
     # A scheduler rejects a wrong password also in a call that needs no login.

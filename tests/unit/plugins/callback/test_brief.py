@@ -155,6 +155,56 @@ def test_an_error_comes_last_and_once_with_its_cause(play):
     assert "Never reached" not in said
 
 
+def make_play(tasks, **keywords):
+    return json.dumps([{"name": "Break", "hosts": "one,two", "gather_facts": False, "tasks": tasks, **keywords}])
+
+
+@pytest.fixture
+def fake_ssh(tmp_path):
+    """Return what makes the variables of a machine whose ssh prints an error, and exits."""
+
+    def make(error, status):
+        (tmp_path / "error").write_text(error)
+        (tmp_path / "ssh").write_text(f"#!/bin/sh\n[ -t 0 ] || cat >/dev/null\ncat {tmp_path}/error >&2; exit {status}\n")
+        (tmp_path / "ssh").chmod(0o755)
+        return {"ansible_connection": "ssh", "ansible_ssh_executable": str(tmp_path / "ssh")}
+
+    return make
+
+
+def test_a_run_that_ends_at_an_ignored_machine_is_not_done(play, fake_ssh):
+    ask = {"name": "Ask", "ping": {}, "loop": [1], "ignore_unreachable": True, "when": "inventory_hostname == 'one'"}
+    tasks = [{**ask, "vars": fake_ssh("the cable is cut", 255)}, {"debug": {"msg": "went on"}}]
+    status, said = play(make_play(tasks, any_errors_fatal=True))
+    assert (status, "Done" in said, "went on" in said) == (2, False, False), said
+    assert re.search(r"(?s)Failed at: Break;.*ERROR on one: Ask\n.*the cable is cut.*ended the run early", said), said
+    status, said = play(make_play(tasks))
+    assert (status, "cable" in said, said.endswith("Done; nothing changed.\n")) == (0, False, True), said
+
+
+def test_a_run_that_fails_despite_a_rescue_is_not_done(play):
+    block = [{"fail": {"msg": "the cause"}, "when": "inventory_hostname == 'one'"}]
+    status, said = play(make_play([{"block": block, "rescue": [{"debug": {}}]}], any_errors_fatal=True))
+    assert (status, "Done" in said, "the cause" in said) == (2, False, True), said
+
+
+def test_an_error_that_a_later_task_refers_to_is_shown(play):
+    tasks = [{"block": [{"fail": {"msg": text}}], "rescue": [{"debug": {}}]} for text in ("harmless", "the cause")]
+    _status, said = play(make_play([*tasks, {"fail": {"msg": "It failed; see the error above."}, "run_once": True}]))
+    assert (said.endswith("the cause\n\nIt failed; see the error above.\n"), "harmless" in said) == (True, False), said
+
+
+def test_imports_belong_to_their_block_and_rescue(play, tmp_path):
+    for name in ("recovered", "advice"):
+        (tmp_path / f"{name}.yml").write_text(f"- fail: {{msg: the {name}}}")
+    tasks = [
+        {"block": [{"import_tasks": "recovered.yml"}], "rescue": [{"debug": {}}]},
+        {"block": [{"fail": {"msg": "the cause"}}], "rescue": [{"import_tasks": "advice.yml"}]},
+    ]
+    _status, said = play(make_play(tasks))
+    assert (said.endswith("the cause\n\nthe advice\n"), "recovered" in said) == (True, False), said
+
+
 def test_a_loop_shows_the_error_of_each_failed_item(play):
     task = "{ansible.builtin.command: 'ls {{ item }}', loop: [/no/first, /, /no/second]}"
     status, said = play(f"- {{hosts: one, gather_facts: false, tasks: [{task}]}}", LC_ALL="C.UTF-8")
