@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import json
+import shlex
 
 import pytest
 from layouts.cluster import crashes
@@ -18,6 +19,11 @@ pytestmark = [
 ]
 REGISTRY = "/var/lib/mesos/master/replicated_log"
 EXECUTOR = "/var/lib/mesos/agent/meta/slaves/latest/frameworks/f/executors/e/runs/latest"
+# A tiny disk for each place where Python or Ansible keeps temporary files.
+TINY_DISK = """mkdir -p /tiny; mount -t tmpfs -o size=16m,nr_inodes=200 tmpfs /tiny; mkdir /tiny/tmp; cp -a /root /tiny/root
+mkdir -p /tiny/root/.ansible/tmp; mount --bind /tiny/tmp /tmp; mount --bind /tiny/tmp /var/tmp; mount --bind /tiny/root /root"""
+FILL = {"blocks": "head -c 17m /dev/zero >/tiny/filler", "inodes": "seq -f /tiny/%g 200 | xargs touch"}
+REAL_PYTHON = "/usr/libexec/layouts/python3"  # the simulated one prints no traceback
 
 
 def play(cluster, playbook, arguments="", fails=False):
@@ -44,6 +50,13 @@ def deploy(cluster):
 @pytest.fixture
 def brief(cluster, monkeypatch):
     monkeypatch.setitem(cluster.environment, "ANSIBLE_STDOUT_CALLBACK", "aurora.cluster.brief")
+
+
+@pytest.fixture
+def tiny_disk(cluster):
+    cluster.run_command("two", f"set -e; {TINY_DISK}")
+    yield
+    cluster.run_command("two", "umount --lazy /tmp /var/tmp /root /tiny")
 
 
 def set_variables(cluster, line):
@@ -73,6 +86,32 @@ def test_a_drain_that_times_out_shows_its_error(cluster):
         cluster.run_command("two", "rm /run/layouts/cluster/stuck=two")
     play(cluster, "undrain", "-e machines=two")
     assert "mesos_slave_drain_timeout" in said.partition("The drain failed")[0].partition("ERROR")[2], said
+
+
+@pytest.mark.usefixtures("brief", "tiny_disk")
+@pytest.mark.parametrize("pipelining", [True, False])
+@pytest.mark.parametrize("resource", FILL)
+def test_a_full_root_disk_is_named(cluster, resource, pipelining):
+    cluster.run_command("two", f"{FILL[resource]} 2>/dev/null; true")
+    two = set_variables(cluster, f"two ansible_python_interpreter={REAL_PYTHON} ansible_pipelining={pipelining}")
+    said = play(cluster, "status", two, fails=True)
+    assert ("- two: a disk is full" in said, "unreachable (" in said) == (True, False), said
+    assert ("`df -h`" in said, "`df -i`" in said) == (True, True), said
+
+
+@pytest.mark.usefixtures("brief", "tiny_disk")
+def test_site_names_a_disk_that_fills_after_the_plan(cluster):
+    script = f"""#!/bin/sh
+module=$(cat)
+case "$module" in *modules.cluster_lock*) {FILL["blocks"]} 2>/dev/null; python={REAL_PYTHON} ;; esac
+printf '%s\\n' "$module" | exec ${{python:-/usr/bin/python3}}
+"""
+    cluster.run_command("two", f"printf %s {shlex.quote(script)} >/etc/python; chmod +x /etc/python")
+    cluster.run_command("two", "systemctl stop mesos-agent")
+    said = play(cluster, "site", set_variables(cluster, "two ansible_python_interpreter=/etc/python"), fails=True)
+    cluster.run_command("two", "systemctl start mesos-agent")
+    assert ("a disk is full" in said, "Traceback" in said) == (True, False), said
+    assert said.endswith("`df -h` shows the free space, and `df -i` the free inodes."), said
 
 
 def test_a_drain_fails_while_tasks_outlive_their_agent(cluster):

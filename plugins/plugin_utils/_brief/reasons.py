@@ -11,6 +11,7 @@ from typing import Any
 
 import yaml
 from ansible.executor.task_result import CallbackTaskResult
+from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.disks import TAKES_NOTHING, advise_on_disk
 
 CHANNELS = ("stdout", "module_stdout", "stderr", "module_stderr")
 # Keys of a result that are printed in another form, or that give no reason.
@@ -85,10 +86,26 @@ def _list_details(result: CallbackTaskResult, has_message: bool) -> Iterator[str
         yield yaml.safe_dump(plain, allow_unicode=True, sort_keys=False, width=float("inf")).rstrip()
 
 
+def _explain_disk(data: Mapping[str, Any]) -> str:
+    """Return the message for a disk that has kept Ansible from starting a module, or ""."""
+    said = "\n".join(str(data.get(key) or "") for key in ("msg", "module_stderr", "module_stdout"))
+    # Without pipelining, Ansible creates a directory and copies the module there. With it, the module unpacks itself.
+    is_start = (
+        data.get("unreachable")
+        or ("failed to transfer file" in said and "/ansible-tmp-" in said)
+        or ("module_stderr" in data and "_ansiballz_main" in said and "run_module" not in said)
+    )
+    if not is_start or not (full := TAKES_NOTHING.search(said)):
+        return ""
+    return f"Ansible cannot run a task on the machine, because {advise_on_disk(full[0])}."
+
+
 def _describe_result(result: CallbackTaskResult) -> str:
     data = result.result
     if "censored" in data:  # the exception may quote a secret, so it is left out too
         return str(data["censored"])
+    if disk := _explain_disk(data):
+        return disk
     parts = [_remove_filler(data.get("msg")), _remove_filler(data.get("reason"))]
     if result.exception:
         event = result.exception.event

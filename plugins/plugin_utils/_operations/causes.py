@@ -12,6 +12,7 @@ from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import LEADING
+from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.disks import name_disk_fault
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.copied_agents import name_id_file
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import contradictions
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import OUTAGE, Groups, Looks
@@ -35,10 +36,6 @@ AHEAD = re.compile(r"Leaders epoch, \w+ is less than accepted epoch")
 GONE = "Agent has been marked gone"  # the master's reason, in the agent's log
 
 
-def _name_disk_fault(said: str) -> str:
-    return f"a disk is {'read-only' if 'read-only' in said.lower() else 'full'}: {said}"
-
-
 def _find_machine_fault(hostvars: Any, groups: Groups, host: str) -> Fault | None:
     machine = raw(hostvars, host).get("_common_machine", {})
     if seconds := machine.get("exceeded"):
@@ -47,10 +44,10 @@ def _find_machine_fault(hostvars: Any, groups: Groups, host: str) -> Fault | Non
         error = str(problem["reason"] if problem else machine.get("msg", ""))
         reason, is_disk = explain_silence(error)
         if is_disk:
-            return Fault(host, Kind.DISK, _name_disk_fault(reason))
+            return Fault(host, Kind.DISK, name_disk_fault(reason))
         return Fault(host, Kind.UNREACHABLE, f"unreachable ({reason})")
     if disks := list_disk_problems(hostvars, groups, host):
-        return Fault(host, Kind.DISK, _name_disk_fault(disks[0].partition(f"host {host}: ")[2] or disks[0]))
+        return Fault(host, Kind.DISK, name_disk_fault(disks[0].partition(f"host {host}: ")[2] or disks[0]))
     return None
 
 

@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES
+from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.disks import FIND_DISK
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import Looks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.faults import Fault, Kind
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.mounts import advise_on_mounts
@@ -73,7 +74,9 @@ def advise_on_machines(faults: list[Fault], local: bool) -> list[str]:
             "If a machine is only slow, raise status_timeout."
         )
     if _list_hosts(faults, Kind.DISK):
-        steps.append("Free up or repair these disks first. Until then, aurora.cluster.site refuses to run.")
+        steps.append(
+            f"Free up or repair these disks first. Until then, aurora.cluster.site refuses to run. {FIND_DISK}."
+        )
     if cut_off := _list_hosts(faults, Kind.CUT_OFF):
         steps.append(
             f"Repair the network, the firewall or the hosts file of {join_names(cut_off)}. Restart nothing: the daemons join again by themselves."

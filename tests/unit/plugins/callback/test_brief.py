@@ -165,7 +165,9 @@ def fake_ssh(tmp_path):
 
     def make(error, status):
         (tmp_path / "error").write_text(error)
-        (tmp_path / "ssh").write_text(f"#!/bin/sh\n[ -t 0 ] || cat >/dev/null\ncat {tmp_path}/error >&2; exit {status}\n")
+        (tmp_path / "ssh").write_text(
+            f"#!/bin/sh\n[ -t 0 ] || cat >/dev/null\ncat {tmp_path}/error >&2; exit {status}\n"
+        )
         (tmp_path / "ssh").chmod(0o755)
         return {"ansible_connection": "ssh", "ansible_ssh_executable": str(tmp_path / "ssh")}
 
@@ -203,6 +205,13 @@ def test_imports_belong_to_their_block_and_rescue(play, tmp_path):
     ]
     _status, said = play(make_play(tasks))
     assert (said.endswith("the cause\n\nthe advice\n"), "recovered" in said) == (True, False), said
+
+
+def test_a_full_disk_gets_a_message_instead_of_a_traceback(play, fake_ssh):
+    start = 'Traceback (most recent call last):\n  File "<stdin>", line 255, in _ansiballz_main\n'
+    variables = fake_ssh(f"{start}OSError: [Errno 28] No space left on device\n", 1)
+    _status, said = play(make_play([{"ping": {}, "vars": variables}]))
+    assert ("a disk is full" in said, "df -i" in said, "Traceback" in said) == (True, True, False), said
 
 
 def test_a_loop_shows_the_error_of_each_failed_item(play):

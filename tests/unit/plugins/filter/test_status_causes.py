@@ -207,6 +207,13 @@ def test_a_full_disk_that_keeps_ansible_out_is_named(cluster):
     assert diagnose(cluster)[0][0].startswith("a: a disk is full")
 
 
+def test_a_machine_without_a_temporary_directory_is_not_unreachable(cluster):
+    said = "No usable temporary directory found in ['/tmp', '/var/tmp', '/usr/tmp', '/root']"
+    reason = f'  File "/usr/lib/python3.11/tempfile.py", line 362\nFileNotFoundError: [Errno 2] {said}'
+    cluster["a"]["_common_machine"] = {"problem": {"reason": reason}}
+    assert diagnose(cluster)[0][0] == f"a: a disk is full or read-only: {said}"
+
+
 def test_the_units_are_still_known_after_a_later_preflight(cluster):
     cluster["a"]["_common_machine"] = {"asked": 2}
     cluster["a"]["ansible_facts"]["aurora_cluster_zookeeper"]["daemons"]["zookeeper.service"]["active"] = False

@@ -100,6 +100,12 @@ def test_a_user_is_told_that_local_machines_need_root(monkeypatch):
         ),
         (
             "failed",
+            "FileNotFoundError: [Errno 2] No usable temporary directory found in ['/tmp', '/root']",
+            "a disk is full or read-only: No usable temporary directory found in ['/tmp', '/root']. Free up or repair the disk. "
+            "On the machine, `df -h` shows the free space, and `df -i` the free inodes",
+        ),
+        (
+            "failed",
             "/proc/net/tcp is missing",
             "failed to inspect the machine (/proc/net/tcp is missing): run `ansible a -m",
         ),
