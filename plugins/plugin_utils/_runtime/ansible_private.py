@@ -66,15 +66,16 @@ def find_play() -> Play | None:
         return None
 
 
-def find_failed_hosts() -> set[str]:
-    """Return the hosts that Ansible counts as failed, or none if that is unknown. Only a callback can ask.
+def find_exit_status() -> int:
+    """Return the status with which a playbook ends, or 0 if that is unknown. Only a callback can ask, when it gets the statistics.
 
     No event and no statistic tells a callback that any_errors_fatal or run_once has failed a host.
     """
     frame = inspect.currentframe()
-    while frame and frame.f_code.co_name != "send_callback":
+    while frame and frame.f_globals.get("__name__") != "ansible.executor.playbook_executor":
         frame = frame.f_back
-    return set(getattr(frame and frame.f_locals.get("self"), "_failed_hosts", ()))
+    status = frame and frame.f_locals.get("result")
+    return status if isinstance(status, int) else 0
 
 
 def drop_omitted(value: Any) -> Any:

@@ -184,10 +184,18 @@ def test_a_run_that_ends_at_an_ignored_machine_is_not_done(play, fake_ssh):
     assert (status, "cable" in said, said.endswith("Done; nothing changed.\n")) == (0, False, True), said
 
 
-def test_a_run_that_fails_despite_a_rescue_is_not_done(play):
-    block = [{"fail": {"msg": "the cause"}, "when": "inventory_hostname == 'one'"}]
-    status, said = play(make_play([{"block": block, "rescue": [{"debug": {}}]}], any_errors_fatal=True))
-    assert (status, "Done" in said, "the cause" in said) == (2, False, True), said
+@pytest.mark.beyond_core
+@pytest.mark.parametrize(
+    ("error", "plays", "expected"),
+    [("fail", 1, (0, True)), ("fail", 2, (2, False)), ("ping", 2, (0, False))],
+    ids=["all is done", "a machine is left out of the next play", "the next play is left out"],
+)
+def test_a_rescued_run_is_done_only_if_ansible_has_gone_on(play, fake_ssh, error, plays, expected):
+    task = {error: {}, "when": "inventory_hostname == 'one'", "ignore_unreachable": True, "vars": fake_ssh("cut", 255)}
+    first = json.loads(make_play([{"block": [task], "rescue": [{"debug": {}}]}], any_errors_fatal=True))
+    status, said = play(json.dumps([*first, *json.loads(make_play([{"debug": {}}]))][:plays]))
+    assert (status, "Done" in said) == expected, said
+    assert ("ERROR on one" in said) != ("Done" in said), said
 
 
 def test_an_error_that_a_later_task_refers_to_is_shown(play):
@@ -196,6 +204,7 @@ def test_an_error_that_a_later_task_refers_to_is_shown(play):
     assert (said.endswith("the cause\n\nIt failed; see the error above.\n"), "harmless" in said) == (True, False), said
 
 
+@pytest.mark.beyond_core
 def test_imports_belong_to_their_block_and_rescue(play, tmp_path):
     for name in ("recovered", "advice"):
         (tmp_path / f"{name}.yml").write_text(f"- fail: {{msg: the {name}}}")
@@ -207,6 +216,7 @@ def test_imports_belong_to_their_block_and_rescue(play, tmp_path):
     assert (said.endswith("the cause\n\nthe advice\n"), "recovered" in said) == (True, False), said
 
 
+@pytest.mark.beyond_core
 def test_a_full_disk_gets_a_message_instead_of_a_traceback(play, fake_ssh):
     start = 'Traceback (most recent call last):\n  File "<stdin>", line 255, in _ansiballz_main\n'
     variables = fake_ssh(f"{start}OSError: [Errno 28] No space left on device\n", 1)

@@ -4,13 +4,10 @@
 from __future__ import annotations
 
 import re
-import threading
 from pathlib import Path
 
 import pytest
 from ansible.errors import AnsibleError
-from ansible.executor.task_queue_manager import TaskQueueManager
-from ansible.plugins.callback import CallbackBase
 from ansible.release import __version__
 from ansible_collections.aurora.cluster.plugins.plugin_utils._jobs.secrets import find_secrets
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.tags import tag_problems
@@ -23,23 +20,6 @@ PRIVATE = re.compile(r"^\s*(from|import) ansible(\.\w+)*(\._[a-z]| import (.*, )
 def test_one_file_imports_private_parts():
     found = {path for path in PLUGINS.rglob("*.py") if PRIVATE.search(path.read_text(encoding="utf-8"))}
     assert found == {PLUGINS / "plugin_utils/_runtime/ansible_private.py"}
-
-
-def test_a_callback_learns_which_hosts_have_failed():
-    found = []
-
-    class Callback(CallbackBase):
-        def v2_playbook_on_stats(self, stats):
-            found.append(ansible_private.find_failed_hosts())
-
-    callback = Callback()
-    callback._init_callback_methods()
-    manager = TaskQueueManager.__new__(TaskQueueManager)
-    manager.clear_failed_hosts()
-    manager._failed_hosts["one"] = True
-    manager._callback_plugins, manager._callback_lock = [callback], threading.Lock()
-    manager.send_callback("v2_playbook_on_stats", None)
-    assert (found, ansible_private.find_failed_hosts()) == ([{"one"}], set())
 
 
 def test_tags_are_checked_only_in_playbooks_that_can_be_found(monkeypatch, tmp_path):
