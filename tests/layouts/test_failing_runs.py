@@ -65,6 +65,7 @@ def set_variables(cluster, line):
     return f"-i {cluster.home}/more.ini"
 
 
+@pytest.mark.usefixtures("brief")
 def test_client_settings_are_written_while_the_first_scheduler_is_down(cluster):
     down = set_variables(cluster, "one ansible_host=192.0.2.9 cluster_address=192.0.2.1")
     leader = "/run/layouts/cluster/aurora-scheduler@one"
