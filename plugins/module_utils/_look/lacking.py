@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Tell which of today's protections the deployed daemons of this machine lack."""
+"""Tell which of today's protections the deployed daemons of this machine have, and which they lack."""
 
 from __future__ import annotations
 
@@ -23,10 +23,20 @@ def list_lacking() -> list[str] | None:
     if not os.path.exists(CREDENTIALS) and not any("\n# Security: " in text for text in settings.values()):
         return [SECURITY]
     lacking = []
-    scheduler, observer = settings.get("aurora_scheduler"), read_text(OBSERVER_SETTINGS)
+    present = list_protections()
     # Since 2.0, each secured scheduler has this setting. If such a scheduler lacks its proxy, that is a fault or a choice.
-    if scheduler and "\nAURORA_READING=" not in scheduler:
-        lacking += [READING] if os.path.exists(PROXY_SETTINGS) else [READING, PROXY]
-    if observer and "\nOBSERVER_LOCAL_LOGIN=" not in observer:
+    if "aurora_scheduler" in settings and READING not in present:
+        lacking += [READING] if PROXY in present else [READING, PROXY]
+    if read_text(OBSERVER_SETTINGS) and OBSERVER_LOGIN not in present:
         lacking.append(OBSERVER_LOGIN)
     return lacking
+
+
+def list_protections() -> list[str]:
+    """Return what this machine has. A machine without the daemon neither has nor lacks its protections."""
+    present = {
+        PROXY: os.path.exists(PROXY_SETTINGS),
+        READING: "\nAURORA_READING=" in (read_text(SETTINGS["aurora_scheduler"]) or ""),
+        OBSERVER_LOGIN: "\nOBSERVER_LOCAL_LOGIN=" in (read_text(OBSERVER_SETTINGS) or ""),
+    }
+    return [name for name, is_present in present.items() if is_present]

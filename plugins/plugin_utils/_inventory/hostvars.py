@@ -12,7 +12,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._components import 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.facts import read_raw_variables
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import cluster_hosts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import read_role_files
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import HELD_BACK
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import HELD_BACK, KEPT
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.templates import Search
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import drop_omitted, get_loader
@@ -110,7 +110,7 @@ def looked_at(name, known):
     """Whether a variable is read here. One that only begins like a role's may be of somebody else's roles, which know what it refers to."""
     return (
         name in known.options
-        or name in ("inventory_dir", HELD_BACK)  # where the secrets are, and how far the cluster is secured
+        or name in ("inventory_dir", HELD_BACK, KEPT)  # where the secrets are, and how far the cluster is secured
         or name in ADDRESS_VARIABLES
         or name in CONNECTION_VARIABLES
     )

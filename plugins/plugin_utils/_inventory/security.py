@@ -16,6 +16,8 @@ LEVEL, DEFAULT_LEVEL = "aurora_cluster_security", "tls"
 TLS_PORT = "aurora_scheduler_tls_port"
 # The fact that lists what a running cluster lacks, and does not get from this playbook (playbooks/plays/tasks/hold_back.yml).
 HELD_BACK = "_common_holds"
+# The fact that lists what one scheduler has, and keeps although the others lack it.
+KEPT = "_common_keeps"
 
 
 def get_level(variables: Mapping[str, Any]) -> Any:
@@ -33,7 +35,8 @@ def complete_level(context: Context, written: str) -> str:
 
 def may_have_proxy(variables: Mapping[str, Any]) -> bool:
     """Return whether a scheduler has the proxy, unless its port is 0."""
-    return get_level(variables) == "tls" and PROXY not in variables.get(HELD_BACK, ())
+    is_held_back = PROXY in variables.get(HELD_BACK, ()) and PROXY not in variables.get(KEPT, ())
+    return get_level(variables) == "tls" and not is_held_back
 
 
 def explain_unnamed_level(component: str, groups: Mapping[str, list[str]], variables: Mapping[str, Any]) -> str:

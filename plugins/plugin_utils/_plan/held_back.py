@@ -3,6 +3,7 @@
 """Keep a running cluster as it is where the defaults are stricter than its deployment.
 
 An open cluster waits for its operator's choice. A secured cluster gets new protections only from a run that deploys their component.
+After an interrupted or limited run, the machines differ. What one of them lacks is held back, and each machine keeps what it has.
 """
 
 from __future__ import annotations

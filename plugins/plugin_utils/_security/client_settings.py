@@ -9,7 +9,7 @@ from collections.abc import Collection
 from ansible_collections.aurora.cluster.plugins.module_utils._look.lacking import PROXY
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import Groups, Hostvars, setting
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import default
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import get_level, may_have_proxy
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import HELD_BACK, get_level, may_have_proxy
 
 
 def _read_port(hostvars: Hostvars, variable: str, host: str) -> int:
@@ -54,6 +54,8 @@ def describe_servers(
         return {}
     tls = get_level(hostvars[schedulers[0]]) == "tls"
     urls = [_locate_scheduler(hostvars, host) for host in schedulers]
+    # Any scheduler may lead, so the clients cannot rely on the proxies while one scheduler waits for its own.
+    lacking = [*lacking, *hostvars[schedulers[0]].get(HELD_BACK, ())]
     # ZooKeeper names the leader's port without TLS.
     encrypted = [url for url in urls if url.startswith("https:") and PROXY not in lacking]
     return {

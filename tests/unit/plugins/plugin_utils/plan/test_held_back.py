@@ -4,11 +4,14 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.aurora.cluster.plugins.module_utils._look import lacking as look
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import (
     HELD_BACK,
+    KEPT,
     LEVEL,
     explain_unnamed_level,
     get_level,
+    may_have_proxy,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.held_back import choose_witnesses, list_held_back
 
@@ -54,6 +57,32 @@ def test_only_an_operation_on_a_cluster_without_a_level_keeps_it_open():
 )
 def test_a_protection_comes_only_with_its_component(variables, deployed, held):
     assert hold([["reading", "proxy"], ["observer_login"]], variables, deployed) == held
+
+
+def test_a_scheduler_keeps_its_proxy_while_another_lacks_it():
+    held = hold([[], ["reading", "proxy"]])
+    assert not may_have_proxy({HELD_BACK: held, KEPT: []})
+    assert may_have_proxy({HELD_BACK: held, KEPT: ["proxy", "reading"]})
+    assert not may_have_proxy({HELD_BACK: held, KEPT: ["proxy"], LEVEL: "authentication"})
+
+
+@pytest.mark.parametrize(
+    ("files", "present", "lacking"),
+    [
+        ({"zookeeper": ""}, [], []),
+        ({"aurora_scheduler": "", "observer": ""}, [], ["reading", "proxy", "observer_login"]),
+        ({"aurora_scheduler": "", "proxy": ""}, ["proxy"], ["reading"]),
+        ({"aurora_scheduler": "AURORA_READING=login"}, ["reading"], []),
+        ({"mesos_slave": "", "observer": "OBSERVER_LOCAL_LOGIN=required"}, ["observer_login"], []),
+    ],
+)
+def test_a_machine_tells_what_it_has_and_what_it_lacks(tmp_path, monkeypatch, files, present, lacking):
+    monkeypatch.setattr(look, "SETTINGS", {name: str(tmp_path / name) for name in look.SETTINGS})
+    monkeypatch.setattr(look, "PROXY_SETTINGS", str(tmp_path / "proxy"))
+    monkeypatch.setattr(look, "OBSERVER_SETTINGS", str(tmp_path / "observer"))
+    for name, line in files.items():
+        (tmp_path / name).write_text(f"\n# Security: tls\n{line}\n")
+    assert (look.list_protections(), look.list_lacking()) == (present, lacking)
 
 
 @pytest.mark.parametrize(

@@ -33,3 +33,9 @@ def test_with_tls_the_addresses_have_the_names_of_the_certificates():
 def test_a_scheduler_without_tls_is_left_out_beside_one_with_tls():
     found = describe({"aurora_cluster_security": "tls"}, zookeeper=False, a={"aurora_scheduler_tls_port": 0})
     assert found["scheduler_uris"] == ["https://b:8443"]
+
+
+def test_clients_rely_on_no_proxy_while_a_scheduler_lacks_it():
+    held, upgraded = {"_common_holds": ["proxy"]}, {"_common_keeps": ["proxy"]}
+    assert "scheduler_uris" not in describe(held, a=upgraded)
+    assert describe(held, zookeeper=False, a=upgraded)["scheduler_uris"] == ["https://a:8443", "http://b:8081"]
