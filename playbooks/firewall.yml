@@ -25,6 +25,7 @@
       ansible.builtin.include_role:
         name: aurora.cluster.firewall
         tasks_from: "{{ __entry_point }}"
+      vars: {_run_knows_level: true}
       # Without a loop, Ansible would give all machines the entry point of the first.
       loop: ["{{ 'main' if 'firewall_enabled' | aurora.cluster._read else 'absent' }}"]
       loop_control: {loop_var: __entry_point}

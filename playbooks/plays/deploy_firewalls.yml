@@ -14,4 +14,5 @@
     - name: Configure the firewall
       ansible.builtin.include_role:
         name: aurora.cluster.firewall
+      vars: {_run_knows_level: true}
       when: hosts_state | default('present') != 'absent' # the daemons may still run, so their rules stay

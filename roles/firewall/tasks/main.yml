@@ -20,6 +20,21 @@
     __controller: "{{ __firewall_connection.stdout.split() | first | default('') }}"
   when: __controller | length > 0 and not __firewall_allowed | aurora.cluster.allows(__controller)
 
+# The rules of tls would show an open cluster's observers to the teams. Only the rules of schedulers and agents depend on the level.
+- name: Ask this machine, or else the first deployed one, whether the cluster runs without passwords
+  aurora.cluster.machine_info:
+  delegate_to: "{{ __witness }}"
+  delegate_facts: true
+  loop: "{{ ([inventory_hostname] + __others.aurora_scheduler + __others.mesos_slave) | unique if __asks else [] }}"
+  loop_control: {loop_var: __witness, break_when: "__firewall_asked.lacking | default(none) is not none"}
+  vars:
+    __asks: "{{ _run_knows_level is undefined and aurora_cluster_security is undefined and __depends }}"
+    __depends: "{{ 'aurora_scheduler' in group_names or 'mesos_slave' in group_names }}"
+    __others: "{{ groups | aurora.cluster._lacking_witnesses('', [], true) }}"
+  register: __firewall_asked
+  ignore_unreachable: true
+  ignore_errors: true # the rules do not depend on one other machine
+
 - name: Read the loaded rules
   ansible.builtin.command:
     argv: [nft, list, table, inet, aurora_cluster]
@@ -39,11 +54,15 @@
   check_mode: true
   vars:
     __wanted: "{{ lookup('ansible.builtin.template', 'firewall.nft.j2') }}"
+    # Not a fact, because a later playbook of this command may secure the cluster.
+    __firewall_runs_open: &open "{{ 'security' in __firewall_asked.results | default([]) | aurora.cluster._held_back(hostvars, [], true) }}"
   register: __firewall_compared
   changed_when: __firewall_compared.changed or __firewall_table.rc != 0 or not __firewall_table.stdout | aurora.cluster._match_rules(__wanted)
 
 - name: Update the rules
   ansible.builtin.include_tasks: "{{ role_path }}/tasks/_change.yml"
+  vars:
+    __firewall_runs_open: *open
   when: __firewall_compared is changed and not ansible_check_mode
 
 - name: Write the units that load the rules at boot and after nftables.service

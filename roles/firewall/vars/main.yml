@@ -38,7 +38,7 @@ __firewall_client_ports:
     when: "{{ 'aurora_scheduler' in group_names }}"
   - port: "{{ hostvars | aurora.cluster.setting(groups, 'mesos_slave_observer_port', inventory_hostname) }}"
     when: "{{ 'mesos_slave' in group_names }}"
-__firewall_security: "{{ aurora_cluster_security | default('') | aurora.cluster._level }}"
+__firewall_security: "{{ 'none' if __firewall_runs_open | default(false) else aurora_cluster_security | default('') | aurora.cluster._level }}"
 # This port has no TLS, and without the guard anybody can end the scheduler there. So a secured one is not public with a range, but only by its name.
 __firewall_closed: "{{ [__firewall_scheduler_port] | difference(__firewall_public | map('string'))
   if __firewall_security != 'none' and 'aurora_scheduler' in group_names else [] }}"
