@@ -6,3 +6,4 @@ security_fixes:
     opened its observers to ``firewall_team_cidrs``, and took the scheduler's port out of a public range.
 bugfixes:
   - The playbook ``secure`` ends with the firewall's rules of the new level. It left them to the next ``site``.
+  - mesos_slave role - the entry point ``health`` finds the observer of a cluster that runs without passwords and names no level.
