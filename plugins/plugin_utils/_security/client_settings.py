@@ -9,7 +9,11 @@ from collections.abc import Collection
 from ansible_collections.aurora.cluster.plugins.module_utils._look.lacking import PROXY
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import Groups, Hostvars, setting
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import default
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import HELD_BACK, get_level, may_have_proxy
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import (
+    HELD_BACK,
+    get_level,
+    may_have_proxy,
+)
 
 
 def _read_port(hostvars: Hostvars, variable: str, host: str) -> int:
