@@ -69,7 +69,7 @@ def find_play() -> Play | None:
 def find_exit_status() -> int:
     """Return the status with which a playbook ends, or 0 if that is unknown. Only a callback can ask, when it gets the statistics.
 
-    No event and no statistic tells a callback that any_errors_fatal or run_once has failed a host.
+    No event and no statistic reports that any_errors_fatal or run_once has failed a host.
     """
     frame = inspect.currentframe()
     while frame and frame.f_globals.get("__name__") != "ansible.executor.playbook_executor":
