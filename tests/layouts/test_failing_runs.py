@@ -86,7 +86,9 @@ def test_a_drain_that_times_out_shows_its_error(cluster):
     finally:
         cluster.run_command("two", "rm /run/layouts/cluster/stuck=two")
     play(cluster, "undrain", "-e machines=two")
-    assert "mesos_slave_drain_timeout" in said.partition("The drain failed")[0].partition("ERROR")[2], said
+    assert "Timed out after 1 s waiting for the drain" in said.partition("The drain failed; see the error above")[0], (
+        said
+    )
 
 
 @pytest.mark.usefixtures("brief", "tiny_disk")
@@ -112,7 +114,8 @@ printf '%s\\n' "$module" | exec ${{python:-/usr/bin/python3}}
     said = play(cluster, "site", set_variables(cluster, "two ansible_python_interpreter=/etc/python"), fails=True)
     cluster.run_command("two", "systemctl start mesos-agent")
     assert ("a disk is full" in said, "Traceback" in said) == (True, False), said
-    assert said.endswith("`df -h` shows the free space, and `df -i` the free inodes."), said
+    # The warnings are from the standard error.
+    assert said.partition(" [WARNING]")[0].endswith("`df -h` shows the free space, and `df -i` the free inodes."), said
 
 
 def test_a_drain_fails_while_tasks_outlive_their_agent(cluster):
