@@ -65,7 +65,7 @@ def describe_block(block: str) -> dict[str, str]:
 
 
 def compare_netrc(first: str, last: str, sha256: str) -> dict[str, str]:
-    """Return path -> difference, for the files that write_netrc would change."""
+    """Return path -> difference of each file that write_netrc would change."""
     path, marks = locate_netrc(), (first.encode(), last.encode())
     found = {str(stray): "content"} if (stray := _find_stray_netrc(*marks)) else {}
     try:
