@@ -4,7 +4,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
+from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._look.lacking import PROXY
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import Groups, Hostvars, setting
@@ -56,10 +57,11 @@ def describe_servers(
     schedulers = sorted(groups.get("aurora_scheduler", []))
     if not schedulers:
         return {}
-    tls = get_level(hostvars[schedulers[0]]) == "tls"
+    first: Mapping[str, Any] = hostvars[schedulers[0]]
+    tls = get_level(first) == "tls"
     urls = [_locate_scheduler(hostvars, host) for host in schedulers]
     # Any scheduler may lead, so the clients cannot rely on the proxies while one scheduler waits for its own.
-    lacking = [*lacking, *hostvars[schedulers[0]].get(HELD_BACK, ())]
+    lacking = [*lacking, *first.get(HELD_BACK, ())]
     # ZooKeeper names the leader's port without TLS.
     encrypted = [url for url in urls if url.startswith("https:") and PROXY not in lacking]
     return {
