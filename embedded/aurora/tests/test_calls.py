@@ -374,6 +374,18 @@ def test_two_hundred_megabytes_are_refused_at_once(server):
         assert b"Request body too large: the limit is 4194304 bytes" in connection.recv(1000) + connection.recv(1000)
 
 
+@pytest.mark.parametrize(
+    ("chunks", "status"),
+    [(b"1\r\n{\r\n1\r\n}\r\n0\r\n\r\n", 200), (b"2\r\n{}\r\n", 400), (b"1\r\n{\r\n400000\r\n", 413)],
+)
+def test_a_body_may_come_in_chunks(server, chunks, status):
+    head = b"POST /apibeta/getJobs HTTP/1.1\r\nContent-Type: application/json\r\nTransfer-Encoding: chunked\r\n\r\n"
+    with socket.create_connection(server.server.server_address, 5) as connection:
+        connection.sendall(head + chunks)
+        connection.shutdown(socket.SHUT_WR)
+        assert int(connection.recv(100).split()[1]) == status
+
+
 def test_a_failed_backup_is_counted(server):
     def full_disk(_directory, _keep):
         raise OSError("No space left on device")

@@ -16,6 +16,7 @@ import jinja2
 
 log = logging.getLogger("http")
 LIMIT = 4 * 1024 * 1024  # of a request's body
+TOO_LARGE = f"Request body too large: the limit is {LIMIT} bytes"
 PATIENCE = 5  # seconds for whoever sends more
 HTML = "text/html; charset=utf-8"
 
@@ -79,9 +80,23 @@ class Handler(http.server.BaseHTTPRequestHandler):
         length = self.headers.get("Content-Length") or "0"
         if length != "0" or "Transfer-Encoding" in self.headers:
             self.close_connection = True  # an unread body must not pass for the next request
+        if self.headers.get("Transfer-Encoding", "").lower() == "chunked":  # the proxy passes such a body on as it is
+            return self.read_chunks()
         if not re.fullmatch("[0-9]{1,9}", length) or int(length) > LIMIT:
-            raise Problem(413, f"Request body too large: the limit is {LIMIT} bytes")
+            raise Problem(413, TOO_LARGE)
         return self.rfile.read(int(length))
+
+    def read_chunks(self) -> bytes:
+        body = bytearray()
+        while found := re.fullmatch(rb"([0-9a-fA-F]+)(;.*)?\r\n", self.rfile.readline(200)):
+            size = int(found[1], 16)
+            if len(body) + size > LIMIT:
+                raise Problem(413, TOO_LARGE)
+            body += self.rfile.read(size)
+            self.rfile.readline(200)
+            if not size:
+                return bytes(body)
+        raise Problem(400, "Malformed request: the chunked body is incomplete")
 
     def refuse(self, problem):
         if not self.is_browser():
