@@ -167,11 +167,28 @@ def test_finished_job_stays_finished_at_a_shutdown_during_its_final_process(agen
     assert agent.states()[-1] == "TASK_FINISHED"
 
 
-def start_filter(execute, handler):
-    """The filter writes its pid when its script has been gone for a while, and then works until the file `go` exists."""
-    work = "cat; sleep 2; echo $BASHPID >pid; until [ -e go ]; do sleep 0.05; done"
-    script = {"name": "dump", "cmdline": f"exec > >(trap {handler} TERM; {work}); echo row"}
-    return execute(script, task={"finalization_wait": 80}, script=SLOW_TO_STOP)
+# Creates `watched` when the executor has looked at a filter that has read its input. Before that, it assumes the worst of a shutdown.
+WATCHING = SLOW_TO_STOP.replace(
+    "executor.main()",
+    """import os, pathlib
+from aurora.executor.filters import ShutdownWatch
+sandbox, look = pathlib.Path(os.environ["MESOS_SANDBOX"], "sandbox"), ShutdownWatch.look
+def look_and_tell(self, filters):
+    has_read = (sandbox / "read").exists()
+    look(self, filters)
+    if has_read:
+        (sandbox / "watched").touch()
+ShutdownWatch.look = look_and_tell
+executor.main()""",
+)
+
+
+def start_filter(execute, handler, script=WATCHING):
+    """The filter writes its pid when the executor watches it, and then works until the file `go` exists."""
+    wait = "until [ -e {} ]; do sleep 0.05 </dev/null; done"
+    work = f"while read -r; do :; done; : >read; {wait.format('watched')}; echo $BASHPID >pid; {wait.format('go')}"
+    dump = {"name": "dump", "cmdline": f"exec > >(trap {handler} TERM; {work}); echo row"}
+    return execute(dump, task={"finalization_wait": 80}, script=script)
 
 
 @pytest.mark.parametrize(("handler", "state"), [("-", "FAILED"), ("'exit 0'", "FAILED"), ("''", "FINISHED")])
@@ -182,6 +199,22 @@ def test_job_fails_if_a_shutdown_cuts_its_filter_short(agent, execute, handler, 
     (program.sandbox / "go").touch()
     assert program.wait(50) == 0
     assert agent.states()[-1] == f"TASK_{state}"
+
+
+def test_job_finishes_if_its_filter_ends_right_before_the_executor_looks(agent, execute):
+    """The filter ignores the shutdown, and ends when the executor has just listed it as living."""
+    end_filter = """
+    if (sandbox / "end").exists():
+        (sandbox / "go").touch()
+        while any(os.path.exists(f"/proc/{pid}") for pid in filters):
+            time.sleep(0.01)
+    look(self"""
+    program = start_filter(execute, "''", WATCHING.replace("\n    look(self", end_filter))
+    for pid in (program.pid, await_pid(program)):
+        os.kill(pid, signal.SIGTERM)
+    (program.sandbox / "end").touch()
+    assert program.wait(50) == 0
+    assert agent.states()[-1] == "TASK_FINISHED"
 
 
 def test_job_fails_if_the_agent_shuts_it_down_before_its_filter_has_finished(agent, execute):

@@ -73,9 +73,13 @@ class ShutdownWatch:
         self.has_cut = False
         self.is_killing = False  # the executor sets it before the SIGKILL of its own shutdown
         self.were_working = self.were_mortal = True  # at the last look; before the first, nobody knows
+        self.ignoring: set[int] = set()  # the filters that ignored SIGTERM then
 
     def look(self, filters: set[int]) -> None:
         """filters: the living ones. A machine's shutdown signals the executor first, so a filter's end cannot hide it."""
         self.has_cut |= (self.were_working and self.is_killing) or (self.were_mortal and has_got_sigterm())
         self.were_working &= bool(filters)  # later filters belong to final processes
-        self.were_mortal = self.were_working and not all(ignores_signal(pid, signal.SIGTERM) for pid in filters)
+        ignoring = {pid for pid in filters if ignores_signal(pid, signal.SIGTERM)}
+        # A filter that has ended since it was listed shows no signals any more.
+        self.ignoring = ignoring | {pid for pid in self.ignoring & filters if not name_program(pid)}
+        self.were_mortal = self.were_working and self.ignoring != filters
