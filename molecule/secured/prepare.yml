@@ -1,4 +1,22 @@
 ---
+- name: Watch the traffic for tests/test_traffic.py, from before the first password exists
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  vars:
+    ansible_python_interpreter: "{{ ansible_playbook_python }}"
+  tasks:
+    - name: Start tcpdump on the machines' bridge
+      ansible.builtin.command:
+        argv:
+          - "{{ ansible_playbook_python }}"
+          - "{{ playbook_dir }}/../../tests/support/traffic.py"
+          - "{{ instances_local_directory }}"
+          - "{{ instances_local_cluster | aurora.cluster.local_bridge }}"
+          # Downloads from outside the network and the controller's ssh are most of the bytes, and neither is between machines.
+          - not (ip and not src net {{ instances_local_subnet }}.0/24) and not (host {{ instances_local_subnet }}.1 and tcp port 22)
+        creates: "{{ instances_local_directory }}/traffic.pcap"
+
 - name: Make the machines awkward, as they are in companies
   hosts: aurora_cluster
   gather_facts: false

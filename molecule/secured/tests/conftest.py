@@ -16,11 +16,13 @@ from functools import cached_property
 from pathlib import Path
 
 import pytest
+import yaml
 from scenario import Scenario
+from traffic import Watcher, list_passwords
 
 sys.path.append(str(Path(__file__).parents[1]))
 
-from operator_home import MACHINES, SECRETS_DIRECTORY, VAULT
+from operator_home import HERE, MACHINES, SECRETS_DIRECTORY, VAULT
 from operator_home import OPERATOR as USER
 
 ONE, TWO, THREE = NAMES = ("node1", "node2", "Three.Example.org")
@@ -53,6 +55,26 @@ KEYS = [path.read_text().splitlines()[1] for path in SECRETS_DIRECTORY.glob("*.k
 OPERATOR = f"operator:{SECRETS['operator']}"
 JOB = "example/www-data/prod/hello"
 TRUST = ssl.create_default_context(cafile=SECRETS_DIRECTORY / "ca.crt")
+WATCHER = Watcher(MACHINES)
+
+
+def list_given_passwords() -> set[tuple[str, bytes]]:
+    """Return name and value of the inventory's passwords, which are not in the secrets directory."""
+    variables = yaml.safe_load((HERE / "inventory_additions.yml").read_text())["all"]["vars"]
+    given = [(name, SECRETS[name]) for name in variables["aurora_cluster_secrets"]]
+    given += variables["aurora_cluster_logins"].items()
+    for role in variables["aurora_cluster_job_roles"].values():
+        given += role.get("secrets", {}).items()
+    return {(name, value.encode()) for name, value in given}
+
+
+# test_traffic.py looks for these, and for what the secrets directory has at the end. A test adds the passwords that it makes up.
+PASSWORDS = list_passwords(SECRETS_DIRECTORY) | list_given_passwords()
+
+
+def pytest_collection_modifyitems(items):
+    """The traffic is read after all other tests."""
+    items.sort(key=lambda item: item.path.name == "test_traffic.py")
 
 
 def make_directory() -> Path:

@@ -62,7 +62,7 @@ def test_links_on_auroras_pages_lead_to_what_a_task_prints():
     """They know no https, and the observer sends a browser there before it asks for the login."""
     running = task()
     host, path = running["slaveHost"], f"/task/{running['taskId']}"
-    pages = [ask(name, 8081, f"/scheduler/{JOB.partition('/')[2]}", OPERATOR)[1] for name in SCHEDULERS]  # one leads
+    pages = [ask(name, 8443, f"/scheduler/{JOB.partition('/')[2]}", OPERATOR)[1] for name in SCHEDULERS]  # one leads
     assert any(f"http://{host}:1338{path}" in page for page in pages)
     sent = CLUSTER.machine(ONE).check_output(f"curl -sS -o /dev/null -w '%{{redirect_url}}' http://{host}:1338{path}")
     assert sent == f"https://{host}:1338{path}"

@@ -8,13 +8,14 @@ import json
 import shlex
 
 import pytest
-from conftest import AGENTS, CLUSTER, MASTERS, ONE, OPERATOR, SCHEDULERS, ask, make_directory, task
+from conftest import AGENTS, CLUSTER, MASTERS, ONE, OPERATOR, PASSWORDS, SCHEDULERS, ask, make_directory, task
 
 pytestmark = pytest.mark.operation
 
 KEY, SECRETS = "example/mill/prod/wheel", "/etc/aurora-cluster/job-roles/secrets"
 FIRST, SECOND, OTHER = 'oats,"of": mia=ü', "second-of-mia", "only-of-max"
 BYTES = b"grain-4711 {{ 1 }}\x00\xff\r\n"
+PASSWORDS.update({("mia", FIRST.encode()), ("mia", SECOND.encode()), ("max", OTHER.encode()), ("key", BYTES)})
 JOB = """
 show = Process(name='show', cmdline='id -un; echo kept >/srv/mill/data; exec sleep 86400')
 task = Task(processes=[show], resources=Resources(cpu=0.1, ram=32*MB, disk=16*MB))

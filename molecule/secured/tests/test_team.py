@@ -13,9 +13,8 @@ import time
 from pathlib import Path
 
 import pytest
-from conftest import AGENTS, CLUSTER, ONE, SCHEDULERS, ask, make_directory, task
+from conftest import AGENTS, CLUSTER, ONE, SCHEDULERS, WATCHER, ask, make_directory, task
 from scenario import ROOT
-from test_traffic import capture, written
 
 KEY = "example/shop/prod/web"
 EXAMPLES = re.findall(r"```python\n(.*?)```", (ROOT / "docs/teams.md").read_text(), re.DOTALL)
@@ -127,20 +126,17 @@ def test_a_member_reaches_only_the_ports_of_the_clients(laptop):
 
 def test_a_member_deploys_a_job_opens_it_and_follows_its_output(laptop):
     CLUSTER.machine(ONE).check_output("aurora-admin set_quota example shop 1 1GB 1GB")
-    with capture() as frames:
-        assert "quota" in laptop.deploy(JOB.replace("cpu=0.1", "cpu=1.5"), fails=True)
-        laptop.deploy(JOB.replace("watch_secs=10", "watch_secs=1"))
-        assert laptop.open_page().endswith(f"The password has {len(SECRET)} characters\n")
-        with laptop.start("timeout", 120, "aurora", "task", "logs", "--follow", "--stderr", KEY) as following:
-            try:
-                assert any("GET / " in line for line in following.stdout)
-                laptop.open_page("/?later")
-                assert any("GET /?later " in line for line in following.stdout)
-            finally:
-                following.terminate()
-    sent = b"\n".join(frames)
-    assert b"GET /?later" in sent, "the capture does not see the member's computer"
-    assert [form for secret in (PASSWORDS["ann"], SECRET) for form in written(secret) if form in sent] == []
+    assert "quota" in laptop.deploy(JOB.replace("cpu=0.1", "cpu=1.5"), fails=True)
+    laptop.deploy(JOB.replace("watch_secs=10", "watch_secs=1"))
+    assert laptop.open_page().endswith(f"The password has {len(SECRET)} characters\n")
+    with laptop.start("timeout", 120, "aurora", "task", "logs", "--follow", "--stderr", KEY) as following:
+        try:
+            assert any("GET / " in line for line in following.stdout)
+            laptop.open_page("/?later")
+            assert any("GET /?later " in line for line in following.stdout)
+        finally:
+            following.terminate()
+    WATCHER.wait_for(b"GET /?later")  # so test_traffic.py sees the member's computer too
 
 
 def test_a_member_finds_out_why_the_next_version_crashes(laptop):

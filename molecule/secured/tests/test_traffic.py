@@ -1,96 +1,117 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What somebody sees who reads all that the machines send to each other."""
+"""The passwords in the traffic of the machines, from prepare.yml to the last test. conftest.py lets these tests run last."""
 
 from __future__ import annotations
 
-import base64
 import contextlib
-import socket
-import threading
+import itertools
+import secrets
 
+import pytest
 from conftest import (
     CLUSTER,
     JOB,
-    KEYS,
+    NAMES,
     ONE,
-    OPERATOR,
+    PASSWORDS,
     SCHEDULERS,
-    SECRETS,
+    SECRETS_DIRECTORY,
     TWO,
+    WATCHER,
     agents,
     ask,
     await_agents,
     leading_master,
     task,
 )
+from leaders import wait_for
+from traffic import Way, find_passwords, list_passwords
 
-EVERY_PROTOCOL, SO_RCVBUFFORCE = 3, 33  # Python has no names for these
-# docs/security.md says so: Mesos' library shows ZooKeeper its password as it is, and people show theirs on Aurora's port 8081.
-IN_THE_CLEAR = {"zookeeper_mesos", "zookeeper_aurora", "operator"}
-
-
-def written(secret: str) -> list[bytes]:
-    """A secret as it is, and within a text in base64, where what stands before it moves it by none to two bytes."""
-    forms = [secret.encode()]
-    for before in range(3):
-        text = base64.b64encode(b"-" * before + secret.encode())
-        forms.append(text[4 if before else 0 : len(text) // 4 * 4 - 4])
-    return forms
-
-
-@contextlib.contextmanager
-def capture():
-    """All frames that pass the machines' interfaces on this computer, as a list that grows."""
-    frames, ended = [], threading.Event()
-
-    def listen():
-        with socket.socket(socket.AF_PACKET, socket.SOCK_RAW, socket.htons(EVERY_PROTOCOL)) as wire:
-            # On a busy computer frames wait for this thread; those that find no room are lost.
-            wire.setsockopt(socket.SOL_SOCKET, SO_RCVBUFFORCE, 1 << 26)
-            wire.settimeout(0.5)
-            while not ended.is_set():
-                with contextlib.suppress(TimeoutError):
-                    frames.append(wire.recv(1 << 16))
-
-    listener = threading.Thread(target=listen)
-    listener.start()
-    try:
-        yield frames
-    finally:
-        ended.set()
-        listener.join()
+ZOOKEEPER = 2181  # docs/security.md says so: Mesos' library shows ZooKeeper its password as it is
+# Sends a made-up login to each address, in two packets that part in the middle of the password.
+SEND_DECOY = """
+import base64, socket, sys
+login = base64.b64encode(b"decoy:" + sys.argv[1].encode())
+for address in sys.argv[2:]:
+    with socket.create_connection((address, 8081), timeout=60) as connection:
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        connection.sendall(b"GET /health HTTP/1.0\\r\\nAuthorization: Basic " + login[:24])
+        connection.sendall(login[24:] + b"\\r\\n\\r\\n")
+        connection.recv(1)
+"""
 
 
-def shown(frames: list[bytes]) -> set[str | int]:
-    """The secrets that can be read in what was captured."""
-    sent = b"\n".join([*frames])
-    secrets = {**SECRETS, **dict(enumerate(KEYS))}
-    return {name for name, secret in secrets.items() if any(form in sent for form in written(secret))}
+def answers(name: str, path: str) -> bool:
+    with contextlib.suppress(OSError):  # it may be down
+        return ask(name, 8081, path)[0] == 200
+    return False
 
 
-def test_no_password_and_no_key_is_on_the_wire_but_those_that_cannot_be_hidden():
-    """While every daemon that others log in to starts anew, and a person restarts a job."""
+def find_leader() -> str:
+    return wait_for("a leading scheduler", lambda: [name for name in SCHEDULERS if answers(name, "/leaderhealth")])[0]
+
+
+def describe(found: set[tuple[str, Way]]) -> str:
+    names = {address: name for name, address in CLUSTER.addresses.items()}
+    return "; ".join(
+        f"{name} from {names.get(sender, sender)} to {names.get(receiver, receiver)}, port {port}"
+        for name, (sender, receiver, port) in sorted(found)
+    )
+
+
+def test_every_daemon_that_others_log_in_to_starts_anew():
     known = agents()
-    with capture() as frames:
-        CLUSTER.machine(TWO).check_output("systemctl restart zookeeper")
-        CLUSTER.machine(leading_master()).check_output("systemctl restart mesos-master")
-        for name in known:
-            CLUSTER.machine(name).check_output("systemctl restart mesos-agent")
-        CLUSTER.machine(SCHEDULERS[-1]).check_output("systemctl restart aurora-scheduler")
-        # The leading scheduler may just be another one.
-        CLUSTER.machine(ONE).check_output(
-            f"timeout 90 sh -c 'until aurora job restart --watch-secs=0 {JOB}/0; do sleep 1; done'"
-        )
-        task()
-        await_agents(known)
-        # From another machine, as the client may have been on the leader's own.
-        ask(SCHEDULERS[-1], 8081, "/scheduler", login=OPERATOR)
-        # A daemon that picks ZooKeeper's server on its own machine shows the network nothing. It picks anew when it starts anew.
-        for _start in range(10):
-            if shown(frames) >= IN_THE_CLEAR:
-                break
-            CLUSTER.machine(leading_master()).check_output("systemctl restart mesos-master")
-            CLUSTER.machine(SCHEDULERS[-1]).check_output("systemctl restart aurora-scheduler")
-            task()
-            await_agents(known)
-    assert shown(frames) == IN_THE_CLEAR
+    CLUSTER.machine(TWO).check_output("systemctl restart zookeeper")
+    CLUSTER.machine(leading_master()).check_output("systemctl restart mesos-master")
+    for name in known:
+        CLUSTER.machine(name).check_output("systemctl restart mesos-agent")
+    CLUSTER.machine(SCHEDULERS[-1]).check_output("systemctl restart aurora-scheduler")
+    # The leading scheduler may just be another one.
+    CLUSTER.machine(ONE).check_output(
+        f"timeout 90 sh -c 'until aurora job restart --watch-secs=0 {JOB}/0; do sleep 1; done'"
+    )
+    task()
+    await_agents(known)
+
+
+def test_playbooks_call_a_scheduler_on_another_machine(tmp_path):
+    """They call from the first machine. A call to its own scheduler would show the network nothing."""
+    if find_leader() == ONE:
+        CLUSTER.machine(ONE).check_output("systemctl stop aurora-scheduler")
+        try:
+            find_leader()
+        finally:
+            CLUSTER.machine(ONE).check_output("systemctl start aurora-scheduler")
+    wait_for("all schedulers", lambda: all(answers(name, "/health") for name in SCHEDULERS))
+    backup = CLUSTER.play("aurora.cluster.backup", variables={"backup_directory": str(tmp_path)})
+    assert backup.status == 0, backup.said
+    drain = CLUSTER.play("aurora.cluster.drain", "--check", variables={"machines": task()["slaveHost"]})
+    assert drain.status == 0, drain.said
+
+
+def find_in_traffic() -> tuple[set[tuple[str, Way]], set[tuple[str, Way]]]:
+    """Send a decoy between all machines, and return where it was found, and where the passwords were."""
+    decoy, end = secrets.token_hex(16), secrets.token_hex(16)
+    for name in NAMES:
+        others = " ".join(CLUSTER.addresses[other] for other in NAMES if other != name)
+        CLUSTER.machine(name).check_output(f"/usr/bin/python3 -c %s {decoy} {others}", SEND_DECOY)
+    ask(ONE, 8081, f"/health?{end}")
+    WATCHER.wait_for(end.encode())
+    sent = WATCHER.read(since=min(path.stat().st_mtime for path in SECRETS_DIRECTORY.iterdir()))
+    passwords = PASSWORDS | list_passwords(SECRETS_DIRECTORY)
+    return find_passwords(sent, [("decoy", decoy.encode())]), find_passwords(sent, passwords)
+
+
+def test_no_password_and_no_key_has_crossed_the_network_but_to_zookeeper():
+    try:
+        decoys, found = find_in_traffic()
+    except Exception as error:  # pytest's traceback would show the passwords among the arguments
+        raise pytest.fail.Exception(f"The traffic is unknown: {error!r}", pytrace=False) from None
+    leaks = {(name, way) for name, way in found if way.port != ZOOKEEPER}
+    assert not leaks, f"Readable on the network: {describe(leaks)}"
+
+    ways = {Way(*pair, 8081) for pair in itertools.permutations(CLUSTER.addresses.values(), 2)}
+    assert {way for _name, way in decoys} == ways, "the watcher does not see all machines"
+    to_zookeeper = {name.rpartition("/")[2] for name, _way in found}
+    assert to_zookeeper >= {"zookeeper_mesos", "zookeeper_aurora"}, "the watcher does not know the real passwords"
+    assert {name for name in to_zookeeper if not name.startswith("zookeeper_")} == set(), describe(found)
