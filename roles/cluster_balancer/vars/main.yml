@@ -57,6 +57,7 @@ __cluster_balancer_service_section:
   NoNewPrivileges: "yes"
   ProtectHome: "yes"
   ProtectSystem: full
+# No PrivateTmp: once /tmp has been emptied, systemd could run neither ExecReload nor ExecStop. TemporaryFileSystem would need the right to mount.
 __cluster_balancer_haproxy_section:
   Type: notify
   AmbientCapabilities: CAP_NET_BIND_SERVICE
@@ -66,8 +67,6 @@ __cluster_balancer_haproxy_section:
   LimitNOFILE: 65536
   SuccessExitStatus: 143
   SyslogLevel: notice # above the access log, which `collect` leaves out
-  # PrivateTmp is a directory in the machine's /tmp. Once that has been emptied, systemd can run neither ExecReload nor ExecStop.
-  TemporaryFileSystem: /tmp:mode=1777 /var/tmp:mode=1777
   TimeoutStopSec: "{{ 'cluster_balancer_stop_wait' | aurora.cluster._read + 60 }}"
 
 # The executors' login for ZooKeeper, if the user has set one: from mesos_slave_files, or else the file at the same path on this machine.

@@ -111,13 +111,15 @@ def test_the_proxy_refuses_what_ends_a_scheduler(path, refused):
 
 
 def test_the_proxy_and_the_balancers_reload_need_nothing_in_the_machines_tmp():
-    """With PrivateTmp, systemd starts no command of a running unit once /tmp has been emptied."""
+    """With PrivateTmp, systemd starts no command of a running unit once /tmp has been emptied.
+
+    With TemporaryFileSystem, it starts none in a container that may not mount. It leaves out the other protections there.
+    """
     balancer = yaml.safe_load((ROLES / "cluster_balancer/vars/main.yml").read_text())
     proxy = yaml.safe_load((ROLES / "aurora_scheduler/vars/main.yml").read_text())["__aurora_scheduler_proxy"]
     reloaded = balancer["__cluster_balancer_service_section"] | balancer["__cluster_balancer_haproxy_section"]
     for section in (reloaded, proxy["service_section"]):
-        assert "PrivateTmp" not in section
-        assert [mount.partition(":")[0] for mount in section["TemporaryFileSystem"].split()] == ["/tmp", "/var/tmp"]
+        assert not {"PrivateTmp", "TemporaryFileSystem"} & section.keys()
 
 
 @pytest.mark.parametrize("ports", [["80", 8081], ["8000-9000", "31000-32000"], []])
