@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import json
+import re
 
 import pytest
 from layouts.inventories import Layout
@@ -72,3 +73,10 @@ def test_the_whole_site_completes_the_upgrade(cluster):
     play(cluster, "site")
     assert list_protections(cluster) == dict.fromkeys(cluster.addresses, ALL)
     assert "https://three:8443" in read_client(cluster, "one")
+
+
+@pytest.mark.parametrize("port", [0, 9443])
+def test_a_drain_logs_in_at_the_deployed_proxy_whatever_the_inventory_says(cluster, port):
+    said = play(cluster, "drain", "--check", "-vvv", "-e", f"machines=three aurora_scheduler_tls_port={port}")
+    schedulers = re.findall(r'"library_port": 8083,[^{}]*"proxy_port": (\w+)', said)
+    assert set(schedulers) == {"8443"}

@@ -51,6 +51,15 @@
       loop: "{{ __results | selectattr('timedout', 'defined') | map(attribute='__witness') if _run_timeout is defined else [] }}"
       loop_control: {loop_var: __machine}
 
+    # The inventory may name another port, or none, that has not been deployed yet.
+    - name: Record where each scheduler takes a login
+      ansible.builtin.set_fact:
+        __aurora_scheduler_proxy_port: "{{ __answer.proxy_port }}"
+      delegate_to: "{{ __answer.__witness }}"
+      delegate_facts: true
+      loop: "{{ __results | selectattr('proxy_port', 'defined') | rejectattr('proxy_port', 'none') }}"
+      loop_control: {loop_var: __answer, label: "{{ __answer.__witness }}"}
+
     - name: Record what this run holds back
       ansible.builtin.set_fact:
         _common_holds: "{{ __held }}"

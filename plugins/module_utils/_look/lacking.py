@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import os
+import re
 
 from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import CREDENTIALS
 from ansible_collections.aurora.cluster.plugins.module_utils._look.secret_marks import SETTINGS
@@ -12,6 +13,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._ownership import r
 
 SECURITY, PROXY, READING, OBSERVER_LOGIN = "security", "proxy", "reading", "observer_login"
 PROXY_SETTINGS = "/etc/default/aurora-proxy-cluster"
+PROXY_CONFIG = "/etc/aurora-cluster/aurora-proxy.conf"
 OBSERVER_SETTINGS = "/etc/default/thermos-cluster"
 
 
@@ -40,3 +42,11 @@ def list_protections() -> list[str]:
         OBSERVER_LOGIN: "\nOBSERVER_LOCAL_LOGIN=" in (read_text(OBSERVER_SETTINGS) or ""),
     }
     return [name for name, is_present in present.items() if is_present]
+
+
+def read_proxy_port() -> int | None:
+    """Return the port of the deployed proxy, also of a stopped one. 0: the scheduler has no proxy. None: unknown, or no scheduler."""
+    if not os.path.exists(PROXY_SETTINGS):
+        return 0 if read_text(SETTINGS["aurora_scheduler"]) else None
+    found = re.search(r"^ *listen \S+:(\d+) ssl;", read_text(PROXY_CONFIG), re.MULTILINE)
+    return int(found[1]) if found else None

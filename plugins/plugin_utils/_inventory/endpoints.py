@@ -31,7 +31,7 @@ Hostvars = Mapping[str, Mapping[str, object]]
 Groups = Mapping[str, list]
 MESOS_PATH = "/mesos"
 FOREIGN_ZOOKEEPER = "aurora_cluster_zookeeper"
-STARTED_PROXY = "__aurora_scheduler_proxy_port"  # a fact of the role's service.yml
+DEPLOYED_PROXY = "__aurora_scheduler_proxy_port"  # a fact of hold_back.yml, and of the role's service.yml
 NO_ZOOKEEPER = (
     f" Each role needs its hosts in the group of its own name, and ZooKeeper's servers in {FOREIGN_ZOOKEEPER} or in these lines:"
     "\n    [zookeeper:children]\n    YOUR_GROUP"
@@ -133,11 +133,9 @@ def find_wanted_proxy_port(hostvars: Hostvars, host: str) -> int:
 def find_deployed_proxy_port(hostvars: Hostvars, host: str) -> int:
     """Return the port of a scheduler's proxy at this point of the run, or 0 if it has no proxy. A stopped proxy counts."""
     variables: Mapping[str, Any] = hostvars[host]
-    if STARTED_PROXY in variables:
-        return int(variables[STARTED_PROXY])
-    for entry in variables.get("_common_machine", {}).get("listening") or []:
-        if entry["unit"] == PROXY:
-            return int(entry["port"])
+    port = variables.get(DEPLOYED_PROXY, variables.get("_common_machine", {}).get("proxy_port"))
+    if port is not None:
+        return int(port)
     seen = find_look(variables, "aurora_scheduler")
     if seen.get("settings") and PROXY not in seen["units"]:
         return 0

@@ -86,6 +86,19 @@ def test_a_machine_tells_what_it_has_and_what_it_lacks(tmp_path, monkeypatch, fi
 
 
 @pytest.mark.parametrize(
+    ("files", "port"),
+    [("", None), ("scheduler config", 0), ("scheduler proxy config", 9443), ("scheduler proxy", None)],
+)
+def test_a_machine_tells_the_port_of_its_proxy(tmp_path, monkeypatch, files, port):
+    monkeypatch.setattr(look, "SETTINGS", {"aurora_scheduler": str(tmp_path / "scheduler")})
+    monkeypatch.setattr(look, "PROXY_SETTINGS", str(tmp_path / "proxy"))
+    monkeypatch.setattr(look, "PROXY_CONFIG", str(tmp_path / "config"))
+    for name in files.split():
+        (tmp_path / name).write_text("  server {\n    listen 192.0.2.1:9443 ssl;\n")
+    assert look.read_proxy_port() == port
+
+
+@pytest.mark.parametrize(
     ("component", "variable"), [("mesos_slave", "mesos_slave_master"), ("mesos_master", "aurora_cluster_zookeeper")]
 )
 def test_an_inventory_that_joins_other_servers_must_name_its_level(component, variable):
