@@ -1,7 +1,7 @@
 ---
 namespace: aurora
 name: cluster
-version: 2.0.0
+version: 2.0.1
 readme: README.md
 authors:
   - The aurora.cluster authors

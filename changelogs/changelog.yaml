@@ -1674,3 +1674,99 @@ releases:
           name: plan
           namespace: null
     release_date: '2027-01-05'
+  2.0.1:
+    changes:
+      bugfixes:
+        - Debian's ``nginx.service`` stays off after ``reset`` and a later update
+          of nginx, because ``reset`` keeps its mask. ``site`` also protects a scheduler's
+          machine that 2.0.0 has reset. If that machine has no scheduler any more,
+          or an update has already enabled the unit, run ``systemctl mask --now nginx``
+          there, unless you use it.
+        - The callback ``brief`` no longer makes Molecule's step ``idempotence`` pass
+          for a task that always changes. Molecule fails, and names the task.
+        - The callback ``brief`` no longer says "Done" for a run that Ansible ended
+          early because of ``any_errors_fatal`` or ``run_once``. It shows the cause.
+        - The callback ``brief`` shows the error of a drain that failed or timed out,
+          and the errors behind a failed installation and a backup that cannot be
+          unpacked. It no longer reports an error in imported tasks from which a rescue
+          has recovered.
+        - The load balancer can be reloaded after ``/tmp`` has been emptied. The upgrade
+          reloads it, and does not restart it.
+        - The plan sees when root's login in ``~/.netrc`` is gone or changed, and
+          ``site`` restores it.
+        - The playbook ``client_settings`` writes the settings while a scheduler's
+          machine is down.
+        - The playbook ``secure`` ends with the firewall's rules of the new level.
+          It left them to the next ``site``.
+        - The playbook ``status`` says that a disk is full if a machine has no space
+          or inodes left for temporary files. It called such a machine unreachable.
+          It names ``df -h`` and ``df -i``, and so do preflight and the callback ``brief``,
+          which printed a traceback.
+        - The scheduler's proxy needs no temporary files. Large jobs failed with HTTP
+          500 if ``/tmp`` was full or had been emptied.
+        - The scheduler's proxy no longer passes half an answer of the upstream scheduler
+          as a whole one, so the client retries after a failover.
+        - The upstream scheduler answers a large call with its redirect, or refuses
+          its password. The proxy often returned HTTP 502 instead.
+        - aurora client - ``aurora job run`` dropped its input without a word. It
+          now refuses an unread file, and warns of other input that has data. If the
+          command needs no input, add ``</dev/null``. ``aurora task run`` warns too.
+        - aurora client - ``aurora job run`` fails if the command has removed its
+          log files. With a closed standard error, it no longer mixes messages into
+          its output.
+        - aurora client - ``aurora job run`` succeeded although a full disk on the
+          agent had lost a part of the output. It now fails. This needs the new executor,
+          so run ``site``.
+        - aurora client - it crashed under a uid without a name, as in many CI containers.
+          It now takes the uid as a job's owner, and needs no home directory.
+        - aurora client - the upstream scheduler refused the jobs of a local user
+          such as ``ann@corp.example``. In a job's owner, such characters now become
+          ``_``. This restarts no job.
+        - executor - during a machine's shutdown, a job could fail although its filter
+          had ignored SIGTERM and finished its work.
+        - executor - the last status of a task names the processes whose output the
+          agent could not write, and ``aurora task logs`` prints a note.
+        - executor - the scheduler no longer repeats the command of ``aurora job run``
+          if the agent's disk is full at the command's end.
+        - mesos_slave role - the entry point ``health`` finds the observer of a cluster
+          that runs without passwords and names no level.
+        - playbooks - the lock on the cluster failed on a controller whose uid has
+          no name.
+      release_summary: 'This release has only fixes. Install it soon: 2.0.0 sends
+        the operator''s password over the network unencrypted.
+
+        If you have your own firewall, open port 8443 between the machines first.
+        ``docs/porting.md`` has the commands of the upgrade, and names each restart.
+
+        '
+      security_fixes:
+        - After an interrupted or limited upgrade from 1.5, a run no longer removes
+          the proxy, the login for reading or the observer's login from a machine
+          that has it. Clients get the proxy's address when all schedulers have the
+          proxy.
+        - The scheduler's proxy stores no upload. Anybody who reached port 8443 could
+          fill ``/tmp``, even without a login.
+        - With ``sudo -E``, the operator's password went into the ``~/.netrc`` of
+          the user who ran ``sudo``. ``site`` now writes it into root's home, and
+          removes it from that user's file if it runs with ``sudo -E`` again. Run
+          ``rotate`` if that user must not know the password.
+        - With ``tls``, monitoring and playbooks such as ``drain`` and ``backup``
+          sent the operator's password unencrypted to the schedulers' port 8081. They
+          now use the proxy, or call a scheduler on its own machine. If you have your
+          own firewall, open port 8443 between the machines. Then run ``aurora.cluster.site``,
+          which moves monitoring to the proxy. If others could read your network,
+          change the passwords with ``aurora.cluster.rotate`` afterwards.
+        - firewall role - in your own play, a cluster that runs without passwords
+          and names no level gets the rules of ``none``. It got those of ``tls``,
+          which opened its observers to ``firewall_team_cidrs``, and took the scheduler's
+          port out of a public range.
+    fragments:
+      - client-users.yml
+      - filter-at-shutdown.yml
+      - hidden-errors.yml
+      - job-run.yml
+      - levels-and-protections.yml
+      - proxy.yml
+      - scheduler-login.yml
+      - summary.yml
+    release_date: '2027-01-08'
