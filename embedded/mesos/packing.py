@@ -8,6 +8,8 @@ import os
 import pathlib
 import subprocess
 
+# In KiB, and not measured: it differs between compilers, and apt offers a package of the same version and another size as an update.
+INSTALLED_SIZE = 77000
 EPOCH = "1606232317"  # when the library was built: every file's time, so that the same sources give the same bytes
 
 
@@ -48,8 +50,7 @@ def pack(root: pathlib.Path, package: pathlib.Path, mark: str, text: str) -> Non
             for file in files
         )
     )
-    size = sum(file.stat().st_size for file in files) // 1024
-    (control / "control").write_text(f"{text}Installed-Size: {size}\n")
+    (control / "control").write_text(f"{text}Installed-Size: {INSTALLED_SIZE}\n")
     (control / "conffiles").write_text("".join(f"/{f.relative_to(root)}\n" for f in files if "etc" in f.parts))
     (control / "fingerprint").write_text(mark + "\n")
     for path in root.rglob("*"):  # whatever the caller's umask is, and also where the directory is mounted noexec

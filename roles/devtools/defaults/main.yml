@@ -2,7 +2,7 @@
 # Where the clients come from: package, archive or none.
 devtools_install_method: package
 devtools_package_name: aurora-tools
-devtools_package_version: 0.22.0+embedded21
+devtools_package_version: 0.22.0+embedded22
 devtools_package_dependencies: []
 devtools_package_source: "{{ aurora_cluster_packages | default({}) }}"
 devtools_archive_url: "{{ aurora_cluster_builds | default('') | aurora.cluster.built('aurora-tools', 'url') }}"

@@ -16,7 +16,7 @@ argument_specs:
       devtools_package_version:
         description: The package version. An asterisk matches any characters.
         type: str
-        default: 0.22.0+embedded21
+        default: 0.22.0+embedded22
       devtools_package_dependencies:
         description: Packages to install with it.
         type: list
