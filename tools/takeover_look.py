@@ -15,6 +15,7 @@ from __future__ import annotations
 
 import base64
 import hashlib
+import itertools
 import json
 import netrc
 import re
@@ -136,7 +137,7 @@ def process(file: Path) -> tuple[str, int]:
         time.sleep(0.2)
     lines = [line.split() for line in file.read_text(encoding="ascii").splitlines()]
     times = [int(line[1]) for line in lines]
-    return " ".join(sorted({line[0] for line in lines})), max((b - a for a, b in zip(times, times[1:])), default=0)
+    return " ".join(sorted({line[0] for line in lines})), max((b - a for a, b in itertools.pairwise(times)), default=0)
 
 
 def machine() -> dict[str, object]:

@@ -54,7 +54,7 @@ def _outcome(added: Counter[tuple[str, str]], integration: str, destinations: in
 def send_test_alert(port: int, destinations: Mapping[str, int], timeout: float) -> dict[str, str]:
     """Return delivered, failed or pending for each integration. Raises OSError if Alertmanager does not answer."""
     before, started = read_counters(port), time.monotonic()
-    now = datetime.datetime.now(datetime.timezone.utc)
+    now = datetime.datetime.now(datetime.UTC)
     alert = {
         "labels": {"alertname": TEST_ALERT, "sent": now.isoformat(timespec="milliseconds")},
         "annotations": {

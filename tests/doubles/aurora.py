@@ -45,7 +45,7 @@ class Scheduler:
 
     def getTierConfigs(self) -> dict:
         tiers = {"preemptible": ("true", "false"), "preferred": ("false", "false"), "revocable": ("true", "true")}
-        settings = {name: dict(zip(("preemptible", "revocable"), both)) for name, both in tiers.items()}
+        settings = {name: dict(zip(("preemptible", "revocable"), both, strict=False)) for name, both in tiers.items()}
         found = [{"name": name, "settings": both} for name, both in settings.items()]
         return {"getTierConfigResult": {"defaultTierName": "preemptible", "tiers": found}}
 

@@ -43,7 +43,7 @@ def known_id(kind: str, name: str) -> str:
 
 
 def now(pattern: str) -> str:
-    return datetime.datetime.now(datetime.timezone.utc).strftime(pattern)
+    return datetime.datetime.now(datetime.UTC).strftime(pattern)
 
 
 def public(row: dict) -> dict:

@@ -15,7 +15,7 @@ GROUPS = ("zookeeper", "mesos_master", "mesos_slave", "aurora_scheduler", "devto
 PLACES = {
     "one machine": {"one": GROUPS},
     "three of each": dict.fromkeys(["one", "two", "three"], (*GROUPS, "cluster_balancer")),
-    "a machine for each": dict(zip(["zk1", "master1", "agent1", "aurora1", "tools1"], zip(GROUPS))),
+    "a machine for each": dict(zip(["zk1", "master1", "agent1", "aurora1", "tools1"], zip(GROUPS), strict=False)),
     "some together": {"one": GROUPS[:2] + GROUPS[3:4], "two": GROUPS[2:3] + GROUPS[4:]},
     "agents of other people's masters": {"agent1": GROUPS[2:3], "agent2": GROUPS[2:3]},
     "only ZooKeeper": dict.fromkeys(["zk1", "zk2", "zk3"], GROUPS[:1]),
@@ -39,7 +39,7 @@ class Layout(NamedTuple):
     state: str = "runs"
 
     def __str__(self) -> str:
-        return ", ".join(value for value, usual in zip(self, Layout()) if value != usual) or "the usual"
+        return ", ".join(value for value, usual in zip(self, Layout(), strict=False) if value != usual) or "the usual"
 
     @property
     def whole(self) -> bool:

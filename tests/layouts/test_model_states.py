@@ -53,7 +53,7 @@ def bring_into(cluster, kinds):
         (cluster.home / "deployed").touch()
     reset = f"rm -f {DATA}/log.* {DATA}/../initialize; cp -a /root/zoo.cfg $(find /etc -name zoo.cfg); systemctl restart zookeeper"
     script = f"{reset}; {{{{ scripts[inventory_hostname] }}}}; chown -R zookeeper: {DATA}"
-    return list_processes(cluster, script, scripts=dict(zip(HOSTS.values(), map(SCRIPTS.get, kinds))))
+    return list_processes(cluster, script, scripts=dict(zip(HOSTS.values(), map(SCRIPTS.get, kinds), strict=False)))
 
 
 def long(*case):

@@ -75,7 +75,7 @@ def test_a_filter(project, name):
     project.write("builds/builds.json", json.dumps(BUILDS))
     given = {"aurora_cluster_builds": str(project.home / "builds"), "instances_local_cluster": "aurora"}
     results = project.run_tasks("ensemble.json", [*map(show, sample)], hosts="localhost", vars=given | sample)
-    assert {variable: result["msg"] for variable, result in zip(sample, results)} == FILTERS[name]
+    assert {variable: result["msg"] for variable, result in zip(sample, results, strict=False)} == FILTERS[name]
 
 
 def test_the_filter_cluster_status(project):
@@ -114,7 +114,7 @@ def test_the_module_hosts_file(project):
         results = run_on_machine(project, tasks, cluster_entries=entries)
     finally:
         project.run_command("zk1", f"printf %s '{before}' >/etc/hosts")
-    files = [result["stdout_lines"] for task, result in zip(tasks, results) if task is read]
+    files = [result["stdout_lines"] for task, result in zip(tasks, results, strict=False) if task is read]
     both = {"192.0.2.11 zk1.example.org zk1", "2001:db8::11 zk1.example.org zk1"}
     assert [{" ".join(line.split()) for line in lines if line} - {"127.0.0.1 localhost"} for lines in files] == [
         both,

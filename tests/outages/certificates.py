@@ -44,7 +44,7 @@ def expire_certificates(cluster: Cluster) -> None:
     for seconds in (90, 240, 600):
         end = time.time() + seconds
         for machine in cluster.machines:
-            shorten_certificate(cluster, machine, datetime.datetime.fromtimestamp(end, datetime.timezone.utc))
+            shorten_certificate(cluster, machine, datetime.datetime.fromtimestamp(end, datetime.UTC))
         for machine in cluster.machines:
             cluster.run_on(machine, f"systemctl restart --no-block {READERS}")
         time.sleep(max(0, end + 2 - time.time()))

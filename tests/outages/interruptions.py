@@ -88,7 +88,7 @@ def try_logins(cluster: Cluster, passwords: dict[str, str]) -> dict[str, bool]:
     login = f"operator:{passwords['operator']}"
     # The call names no job, so it kills nothing.
     accepted["operator at Aurora"] = ask_with_login(connection, "/apibeta/killTasks", login, "{}")
-    for machine, (name, user, znode) in zip(cluster.machines, ZNODES):
+    for machine, (name, user, znode) in zip(cluster.machines, ZNODES, strict=False):
         script = f"addauth digest {user}:{passwords[name]}\ncreate -e {znode}/probe\nquit\n"
         said = cluster.try_on(machine, f"{CLIENT} -server {machine} 2>&1 || true", script).said
         if "Created" not in said and not re.search("Insufficient permission|Authentication is not valid", said):

@@ -85,7 +85,7 @@ class Round:
         chance = random.Random(self.story.seed)
         for step in self.story.faults:
             self.faults.append(ALL_KINDS[step.kind](self.cluster, step.daemon, self.find_machine(step), chance))
-        for step, fault in zip(self.story.faults, self.faults):
+        for step, fault in zip(self.story.faults, self.faults, strict=False):
             self.cluster.note(f"fault {step} on {', '.join(fault.list_machines())}")
             self.active.append(fault)
             fault.begin()

@@ -27,7 +27,9 @@ class Twins:
             self.real.start(truth.HOSTS.index(host) + 1, NO_VOTE_WITHOUT_DATA)
         self.world = truth.change(self.world, hosts, truth.start)
         running = [
-            (server, *named) for server, named in zip(SERVERS, self.world.named.items()) if named[1].unit == "up"
+            (server, *named)
+            for server, named in zip(SERVERS, self.world.named.items(), strict=False)
+            if named[1].unit == "up"
         ]
         for server, host, member in running:
             if self.world.leader:

@@ -208,7 +208,7 @@ def ask_daemon_with_tls(ask, place, name):
 
 def test_an_expired_certificate_is_reported_and_gets_no_request(ask, place):
     Secrets(str(place)).certificate("expired", ["127.0.0.1"])
-    yesterday = datetime.datetime.now(datetime.timezone.utc) - datetime.timedelta(days=1)
+    yesterday = datetime.datetime.now(datetime.UTC) - datetime.timedelta(days=1)
     (place / "expired.crt").write_bytes(sign_again(place / "expired.crt", yesterday))
     Daemon.logins.clear()
     assert (ask_daemon_with_tls(ask, place, "expired"), Daemon.logins) == ({"certificate_expired": 1}, [])

@@ -96,7 +96,7 @@ def record(*questions):
             found.append(question())
 
     with ThreadPoolExecutor(len(questions)) as pool:
-        threads = [pool.submit(follow, *pair) for pair in zip(questions, answers)]
+        threads = [pool.submit(follow, *pair) for pair in zip(questions, answers, strict=False)]
         try:
             yield answers
         finally:

@@ -5,12 +5,11 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._agents.capacity import open_to_tasks
 
-if TYPE_CHECKING:  # Python 3.8 cannot evaluate it
-    Fields = dict[str, Any]
+Fields = dict[str, Any]
 
 
 def read_attribute(agent: Fields, name: str) -> set[str]:

@@ -10,13 +10,13 @@ from __future__ import annotations
 
 import json
 import struct
-from typing import TYPE_CHECKING, Any, Callable, NamedTuple
+from collections.abc import Callable
+from typing import Any, NamedTuple
 
 from .structures import CALLS, ENUMERATIONS, STRUCTURES
 
-if TYPE_CHECKING:  # Python 3.8 cannot evaluate these
-    Fields = dict[int, tuple[str, str]]
-    Reader = Callable[[bytes, int, int], tuple[Any, int]]
+Fields = dict[int, tuple[str, str]]
+Reader = Callable[[bytes, int, int], tuple[Any, int]]
 
 BINARY = "application/vnd.apache.thrift.binary"
 JSON = "application/vnd.apache.thrift.json"

@@ -173,7 +173,7 @@ class Apply:
         jobs, self._jobs = self._jobs, []
         results = self._client.wait([job for _step, _outcome, job in jobs], self._provider.on_progress)
         untagged = []
-        for (step, outcome, job), result in zip(jobs, results):
+        for (step, outcome, job), result in zip(jobs, results, strict=False):
             if isinstance(result, CloudError):
                 self._fail(step.name, result)
                 if outcome == "deployed" and job.resource and not result.outcome_unknown:

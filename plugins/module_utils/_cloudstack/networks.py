@@ -74,7 +74,9 @@ class Networks:
         """Wait for all that was started; raise one error, which names all that failed."""
         jobs, self._jobs = self._jobs, []
         results = self._cloud.wait(jobs, self._on_progress)
-        failed = [(job.label, result) for job, result in zip(jobs, results) if isinstance(result, CloudError)]
+        failed = [
+            (job.label, result) for job, result in zip(jobs, results, strict=False) if isinstance(result, CloudError)
+        ]
         if failed:
             error = failed[0][1]
             error.text = "; ".join(f"{label}: {one.text}" for label, one in failed)
@@ -113,7 +115,7 @@ class Networks:
         self._tag_acquired(
             [
                 (text(result.get("ipaddress")), job.resource or text(result.get("id")))
-                for job, result in zip(jobs, results)
+                for job, result in zip(jobs, results, strict=False)
                 if not isinstance(result, CloudError)
             ]
         )

@@ -95,7 +95,11 @@ class Attachments(Part):
                 job.label = f"attachment of {machine.name} to {self._kind} {row['name']}"
                 jobs.append(job)
         results = self._client.wait(jobs, self._on_progress)
-        failed = [f"{job.label}: {result}" for job, result in zip(jobs, results) if isinstance(result, CloudError)]
+        failed = [
+            f"{job.label}: {result}"
+            for job, result in zip(jobs, results, strict=False)
+            if isinstance(result, CloudError)
+        ]
         if failed:
             raise CloudError(None, f"could not complete {'; '.join(failed)}")
 

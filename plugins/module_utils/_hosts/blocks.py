@@ -116,7 +116,7 @@ def _marker(line: str, adopt: list[Block]) -> tuple[str, str, str]:
         return match[1], "vagrant_hostmanager", match[2] or ""
     # Only who asks for a marker knows which BEGIN or END in it is the mark.
     for item in adopt:
-        for mark, written in zip(("BEGIN", "END"), item.marks):
+        for mark, written in zip(("BEGIN", "END"), item.marks, strict=False):
             if item.writer == "blockinfile" and line == item.label.replace("{mark}", written):
                 return mark, item.writer, item.label
     if match := BLOCKINFILE_MARK.search(line):

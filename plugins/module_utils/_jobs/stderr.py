@@ -8,7 +8,8 @@ The task's status would be a shorter way, but the scheduler shows that to people
 from __future__ import annotations
 
 import http.client
-from typing import Any, Callable
+from collections.abc import Callable
+from typing import Any
 from urllib.parse import quote
 
 from ansible_collections.aurora.cluster.plugins.module_utils._controls import remove_controls

@@ -24,5 +24,5 @@ def find_missing_users(observers: dict[str, int], roles: list[str]) -> dict[str,
             return {}
 
     with ThreadPoolExecutor(AT_ONCE) as pool:
-        answers = dict(zip(observers, pool.map(ask, observers)))
+        answers = dict(zip(observers, pool.map(ask, observers), strict=True))
     return {role: [host for host, users in answers.items() if users.get(role) is False] for role in roles}

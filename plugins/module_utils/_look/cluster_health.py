@@ -77,7 +77,7 @@ def see(members: dict[str, list[dict]], timeout: float) -> dict:
     with ThreadPoolExecutor(AT_ONCE) as pool:
         answers = list(pool.map(lambda question: ask_member(question[0], question[1], timeout), questions))
     said: dict[str, dict[str, dict]] = {component: {} for component in members}
-    for (component, member), answer in zip(questions, answers):
+    for (component, member), answer in zip(questions, answers, strict=True):
         said[component][member["host"]] = answer
     seen: dict = {"members": said, "agents": [], "tasks": []}
     if schedulers := members.get("aurora_scheduler"):

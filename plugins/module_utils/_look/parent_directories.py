@@ -15,7 +15,7 @@ from collections.abc import Iterable, Mapping
 from ansible_collections.aurora.cluster.plugins.module_utils._look.look import Run, file_difference
 
 OPEN = {"owner": "root", "group": "root", "mode": "0755"}
-Rights = Mapping  # Python 3.8 on a managed machine does not accept [str, str]
+Rights = Mapping[str, str]
 
 
 def on_the_way(path: str) -> list[str]:

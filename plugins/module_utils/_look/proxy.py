@@ -44,7 +44,7 @@ def ask_proxy(address: str, port: int) -> Passage:
             connection.request("GET", PAGE)
             with connection.getresponse() as response:
                 status = response.status
-    except socket.timeout:
+    except TimeoutError:
         return Passage(fault=f"cannot reach its scheduler: {url} gave no answer within {PATIENCE} s")
     except (OSError, http.client.HTTPException) as error:
         return Passage(unchecked=f"{url}: {error}")

@@ -39,7 +39,7 @@ REMEDIES = (
 )
 
 # AnsibleModule.run_command, or a test double: takes arguments, and returns status, output and errors.
-Run = Callable  # Python 3.8 on a managed machine does not accept [..., tuple[int, str, str]]
+Run = Callable[..., tuple[int, str, str]]
 
 
 class Unit(NamedTuple):

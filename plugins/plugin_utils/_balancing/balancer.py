@@ -101,7 +101,7 @@ def load_certificate(name: str, source: object, loader: Any) -> tuple[str, datet
         raise ValueError(f"the key in {files['key']} does not match the certificate in {files['certificate']}")
     _check_key_type(chain[0], files["certificate"])
     _check_strength(chain, files["certificate"])
-    if early := security_certificates.describe_early(chain[0], datetime.datetime.now(datetime.timezone.utc)):
+    if early := security_certificates.describe_early(chain[0], datetime.datetime.now(datetime.UTC)):
         raise ValueError(f"{files['certificate']} {early}: keep the former certificate until then")
     names = [known.lower() for known in certificate_names(chain[0])]
     if name != ANY_HOST and name not in names and f"*.{name.partition('.')[2]}" not in names:

@@ -9,7 +9,7 @@ import json
 import os
 import re
 from collections.abc import Iterable, Mapping
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 from ansible_collections.aurora.cluster.plugins.module_utils._agents.reconciliation import job_counts
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
@@ -106,8 +106,8 @@ def backup_contents(directory: str) -> dict:
 
 def age(backup: str) -> str:
     """Return how old a backup is, by its name: "40 minutes", "3 hours", "12 days"."""
-    made = datetime.strptime(backup[-16:], "%Y%m%dT%H%M%SZ").replace(tzinfo=timezone.utc)
-    minutes = int((datetime.now(timezone.utc) - made).total_seconds() // 60)
+    made = datetime.strptime(backup[-16:], "%Y%m%dT%H%M%SZ").replace(tzinfo=UTC)
+    minutes = int((datetime.now(UTC) - made).total_seconds() // 60)
     return next(
         f"{minutes // length} {unit}"
         for length, unit in ((1440, "days"), (60, "hours"), (1, "minutes"))

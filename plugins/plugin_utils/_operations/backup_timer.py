@@ -8,7 +8,7 @@ import json
 import os
 import re
 import subprocess
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 
 from ansible_collections.aurora.cluster.plugins.module_utils._ownership import UNITS, read_text
@@ -77,9 +77,9 @@ def read_timer(cluster: str) -> Timer | None:
     if _run("systemctl", "is-active", f"{name}.timer").strip() in ("inactive", "failed"):
         return Timer(schedule, f"STOPPED. Run systemctl enable --now {name}.timer", backups)
     # systemd forgets a failure at a reboot, so the backups are the proof.
-    made = [datetime.strptime(backup[-16:], "%Y%m%dT%H%M%SZ").replace(tzinfo=timezone.utc) for backup in backups]
-    due = _find_next_run(schedule, max([*made, datetime.fromtimestamp(os.path.getmtime(path), timezone.utc)]))
-    if due and due + GRACE < datetime.now(timezone.utc):
+    made = [datetime.strptime(backup[-16:], "%Y%m%dT%H%M%SZ").replace(tzinfo=UTC) for backup in backups]
+    due = _find_next_run(schedule, max([*made, datetime.fromtimestamp(os.path.getmtime(path), UTC)]))
+    if due and due + GRACE < datetime.now(UTC):
         if not _is_readable(directory, cluster):  # the timer may be another user's
             return Timer(f"{schedule}, but this user cannot read its backups in {directory}", "", backups)
         problem = f"OVERDUE since {due:%F %R} UTC: found no newer backup in {directory}. {log}"

@@ -126,7 +126,7 @@ def _find_unit_faults(
     if component == "cluster_monitoring":  # a restore renews only the other certificates
         expired = [path for daemon in seen.get("daemons", {}).values() for path in daemon.get("expired", [])]
     if expired:
-        end = datetime.datetime.fromtimestamp(seen["certificates"][expired[0]], datetime.timezone.utc)
+        end = datetime.datetime.fromtimestamp(seen["certificates"][expired[0]], datetime.UTC)
         yield Fault(host, Kind.EXPIRED, f"the certificate expired on {end:%F}", component)
     queried = next(iter(COMPONENTS[component].ports.values()), "")
     for unit in seen.get("daemons", {}):

@@ -147,14 +147,14 @@ def certificates(groups: Mapping, hostvars: Mapping) -> list[dict]:
         for path, end in _seen(hostvars, host, component).get("certificates", {}).items()
     }
     return [
-        {"machine": host, "path": path, "expires": f"{datetime.datetime.fromtimestamp(end, datetime.timezone.utc):%F}"}
+        {"machine": host, "path": path, "expires": f"{datetime.datetime.fromtimestamp(end, datetime.UTC):%F}"}
         for end, host, path in sorted(found)
     ]
 
 
 def _first_expiry(found: list[dict]) -> str:
     first = found[0]
-    days = (datetime.date.fromisoformat(first["expires"]) - datetime.datetime.now(datetime.timezone.utc).date()).days
+    days = (datetime.date.fromisoformat(first["expires"]) - datetime.datetime.now(datetime.UTC).date()).days
     when = f"expires on {first['expires']}, in {days} days" if days >= 0 else f"expired on {first['expires']}"
     return f"the first {when}: {first['path']} on {first['machine']}"
 

@@ -44,7 +44,7 @@ def list_begun_anew(histories: Mapping[str, History], serving: Collection[str]) 
 
 
 def _describe_transaction(transaction: list[int]) -> str:
-    moment = datetime.datetime.fromtimestamp(transaction[1] // 1000, datetime.timezone.utc)
+    moment = datetime.datetime.fromtimestamp(transaction[1] // 1000, datetime.UTC)
     return f"{transaction[0]:#x} of {moment:%F %T} UTC"
 
 

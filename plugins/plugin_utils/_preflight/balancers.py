@@ -39,7 +39,7 @@ def _check_certificates(variables: Mapping[str, Any], loader: Any, expired: list
             names.add(name)
             if source != balancer.AUTHORITY:
                 end = balancer.load_certificate(name, source, loader)[1]
-                if end < datetime.datetime.now(datetime.timezone.utc):
+                if end < datetime.datetime.now(datetime.UTC):
                     expired.append(f"{CERTIFICATES}: {written}: the certificate expired on {end:%F}: renew it")
         except ValueError as error:
             yield f"{CERTIFICATES}: {written}: {error}"

@@ -108,7 +108,7 @@ def find_untimely_certificates(
 
     files: those of the component's daemons. clock_offset: seconds that the machine is ahead of the controller.
     """
-    now = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=clock_offset)
+    now = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=clock_offset)
     found = {}
     for daemon in seen["daemons"].values():
         for path, difference in daemon["differs"].items():

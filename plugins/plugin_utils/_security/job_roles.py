@@ -74,7 +74,7 @@ def list_agent_directories(
     paths = {split_directory(entry)[1]: name for name, role in roles.items() for entry in role["directories"]}
     if not paths:
         return []
-    named = zip(machines, agent_names(machines, hostvars))
+    named = zip(machines, agent_names(machines, hostvars), strict=False)
     chosen = [(machine, agent) for machine, agent in named if agents is None or agent in agents]
     return [{"machine": machine, "agent": agent, "directories": paths} for machine, agent in chosen]
 

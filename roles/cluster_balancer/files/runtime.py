@@ -64,7 +64,7 @@ class Runtime:
         columns = header.split()[1:]
         found: dict[str, dict[str, Server]] = {}
         for line in filter(None, lines):
-            row = dict(zip(columns, line.split()))
+            row = dict(zip(columns, line.split(), strict=False))
             found.setdefault(row["be_name"], {})[row["srv_name"]] = Server(
                 row["srv_addr"], row["srv_op_state"] == "2", row["srv_admin_state"] == "0", int(row["srv_uweight"])
             )

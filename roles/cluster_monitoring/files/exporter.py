@@ -74,7 +74,7 @@ def zookeeper(host: str, port: int) -> dict[str, object]:
     if not figures:
         told = dict(line.split(": ", 1) for line in command(host, port, "srvr").splitlines() if ": " in line)
         for words, names in SRVR.items():
-            figures.update(zip(names, told.get(words, "").split("/")))
+            figures.update(zip(names, told.get(words, "").split("/"), strict=False))
         figures["zk_server_state"] = told.get("Mode")
     if not figures.get("zk_server_state"):
         raise ValueError("the target is not serving requests: it has no quorum, or is not a ZooKeeper server")

@@ -19,7 +19,7 @@ import subprocess
 import sys
 import time
 import uuid
-from typing import Callable
+from collections.abc import Callable
 
 BASE = "aurora-cluster"
 # What a Mesos agent inside works with, and systemd's own tree. The other controllers stay the host's.

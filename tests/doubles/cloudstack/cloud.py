@@ -8,8 +8,8 @@ import dataclasses
 import threading
 import time
 import uuid
+from collections.abc import Callable
 from pathlib import Path
-from typing import Callable
 
 from .. import state
 from ..state import State, known_id, public

@@ -6,7 +6,7 @@ from __future__ import annotations
 import base64
 import dataclasses
 import re
-from typing import Callable
+from collections.abc import Callable
 
 from .cloud import ApiError, Cloud, User, public
 from .world import DOMAIN

@@ -9,7 +9,7 @@ import json
 import socketserver
 import threading
 import time
-from typing import Callable
+from collections.abc import Callable
 from urllib.parse import parse_qsl, urlsplit
 
 from .cloud import ApiError, Cloud, User

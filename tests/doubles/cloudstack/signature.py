@@ -35,7 +35,7 @@ def check_time(params: dict[str, str], hardened: bool) -> None:
         until = datetime.datetime.strptime(params.get("expires", ""), "%Y-%m-%dT%H:%M:%S%z")
     except ValueError:
         raise ApiError(401, REFUSED) from None
-    left = (until - datetime.datetime.now(datetime.timezone.utc)).total_seconds()
+    left = (until - datetime.datetime.now(datetime.UTC)).total_seconds()
     if left < 0 or (hardened and left > 15 * 60):
         raise ApiError(401, REFUSED)
 

@@ -7,7 +7,7 @@ import dataclasses
 import threading
 import time
 import uuid
-from typing import Callable
+from collections.abc import Callable
 
 from .. import state
 from ..state import State, known_id

@@ -9,7 +9,7 @@ import json
 import re
 import socketserver
 import threading
-from typing import Callable
+from collections.abc import Callable
 from urllib.parse import parse_qsl, urlsplit
 
 from .catalogue import USERS, ZONES

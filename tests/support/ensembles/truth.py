@@ -33,7 +33,7 @@ class World(NamedTuple):
 
     @property
     def named(self):
-        return dict(zip(HOSTS, self.members))
+        return dict(zip(HOSTS, self.members, strict=False))
 
 
 EVERYWHERE = {
@@ -138,12 +138,14 @@ def _make_worlds(component, names, wrong_clock=False):
     lagging = [name for name in names if name in ("behind", "hole", "other-history", "unproven")]
     if len(lagging) > (len(names) - 1) // 2 or set(names) == {"unreachable"}:  # a majority has stored each write
         return
-    voters = {member: host for host, member in zip(HOSTS, members) if member.unit == "up" and member.memory}
+    voters = {
+        member: host for host, member in zip(HOSTS, members, strict=False) if member.unit == "up" and member.memory
+    }
     serves = sum(member in voters for member in members) > len(names) // 2
     if "runs-empty" in names and (serves or len(names) == 1):
         return
     for leader, setting in itertools.product(voters.values() if serves else [""], ["", "old"]):
-        words = [name + "*" * (host == leader) for host, name in zip(HOSTS, names)]
+        words = [name + "*" * (host == leader) for host, name in zip(HOSTS, names, strict=False)]
         words += ["CLOCK"] * wrong_clock + ["CHANGE"] * bool(setting)
         pending = tuple(member._replace(setting=setting) for member in members)
         yield " ".join(words), World(component, pending, leader, wrong_clock)

@@ -15,7 +15,7 @@ from doubles.cloudstack.signature import sign
 
 
 def in_minutes(minutes):
-    moment = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(minutes=minutes)
+    moment = datetime.datetime.now(datetime.UTC) + datetime.timedelta(minutes=minutes)
     return moment.strftime("%Y-%m-%dT%H:%M:%S+0000")
 
 

@@ -3,7 +3,7 @@
 
 import sys
 import time
-from typing import Callable
+from collections.abc import Callable
 
 BAD_CONFIG, FAILED, BAD_COMMAND, BAD_PARAMETER, NETWORK, TIMEOUT, API_ERROR = 3, 4, 5, 6, 7, 9, 10
 UNKNOWN, AUTH, INTERRUPTED = 20, 30, 130

@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import collections
+import itertools
 import math
 import signal
 from collections.abc import Iterable
@@ -31,7 +32,7 @@ class Plan:
         self.processes = {process.name: process for process in processes}
         self.before: dict[str, set[str]] = {name: set() for name in self.processes}
         for line in (order.order for order in orders if {*order.order} <= {*self.processes}):
-            for earlier, later in zip(line, line[1:], strict=False):
+            for earlier, later in itertools.pairwise(line):
                 self.before[later].add(earlier)
         self.max_failures, self.max_concurrency, self.is_service = max_failures, max_concurrency, is_service
         self.running: set[str] = set()

@@ -133,7 +133,7 @@ def test_index_lists_every_package_in_the_order_of_names(repository):
     assert index.stat().st_mode & 0o777 == 0o644
     stanzas = index.read_text().split("\n\n")
     assert [stanza.splitlines()[0] for stanza in stanzas] == ["Package: alpha", "Package: zeta"]
-    for stanza, file in zip(stanzas, sorted(files)):
+    for stanza, file in zip(stanzas, sorted(files), strict=False):
         data = file.read_bytes()
         assert stanza.splitlines()[-3:] == [
             f"Filename: ./{file.name}",

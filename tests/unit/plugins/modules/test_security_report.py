@@ -112,7 +112,7 @@ def test_what_a_stranger_is_answered(monkeypatch, component, answer, told):
     monkeypatch.setattr(security_report, "status", lambda *_arguments: answer)
     found = security_report.doors(component, "one", 5050, 30)
     assert len(found) == len(told)
-    assert all(said in line for said, line in zip(told, found))
+    assert all(said in line for said, line in zip(told, found, strict=False))
 
 
 def test_secrets_that_everybody_can_read(tmp_path):

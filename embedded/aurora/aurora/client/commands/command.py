@@ -7,7 +7,8 @@ import functools
 import re
 import time
 import webbrowser
-from typing import Any, Callable
+from collections.abc import Callable
+from typing import Any
 
 from ...common.cron import check_schedule
 from ...common.reasons import find_last_event, summarize_reason

@@ -5,7 +5,8 @@ import argparse
 import functools
 import json
 import pkgutil
-from typing import Any, Callable
+from collections.abc import Callable
+from typing import Any
 
 from ... import VERSION
 from . import cron, first_client, jobs, logs, quota, restarts, reverts, runs, tasks, top, updates, uptime

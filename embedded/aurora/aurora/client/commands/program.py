@@ -10,8 +10,8 @@ import pkgutil
 import re
 import sys
 import textwrap
-from collections.abc import Sequence
-from typing import Any, Callable, NoReturn, TextIO
+from collections.abc import Callable, Sequence
+from typing import Any, NoReturn, TextIO
 
 from ... import VERSION
 from ...common import shell

@@ -14,7 +14,8 @@ def may_be_within(job: str, keys: list[str]) -> bool:
     """Like within, but a part with an unbound {{name}} may become anything."""
     parts, given = job.split("/"), [key.split("/") for key in keys]
     return any(
-        len(key) <= len(parts) and all("{{" in part or fnmatch.fnmatchcase(part, one) for part, one in zip(parts, key))
+        len(key) <= len(parts)
+        and all("{{" in part or fnmatch.fnmatchcase(part, one) for part, one in zip(parts, key, strict=False))
         for key in given
     )
 

@@ -26,6 +26,8 @@ with warnings.catch_warnings():
     if sys.modules["pkg_resources"] is None:
         del sys.modules["pkg_resources"]
 
+import itertools
+
 from ...common.text import read_text
 from ...protocol.structures import ENUMERATIONS
 from ..exit_codes import Exit, tell
@@ -277,7 +279,7 @@ def check_processes(task: dict[str, Any]) -> None:
     for line in (constraint["order"] for constraint in task["constraints"]):
         if twice := [name for name in line if line.count(name) > 1]:
             raise ConfigError(f"the process name {twice[0]} is twice in one order: give each process its own name=")
-        for first, second in zip(line, line[1:], strict=False):
+        for first, second in itertools.pairwise(line):
             before.add(second, first)
     if strangers := set(before.static_order()) - known:  # static_order raises CycleError
         raise ConfigError(f"an order constraint refers to an unknown process: {', '.join(strangers)}")

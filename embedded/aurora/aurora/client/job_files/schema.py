@@ -97,7 +97,7 @@ def combine(*tasks: Any, **given: Any) -> Any:
 
 
 def concat(*tasks: Any, **given: Any) -> Any:
-    pairs = (itertools.product(a.processes(), b.processes()) for a, b in zip(tasks, tasks[1:], strict=False))
+    pairs = (itertools.product(a.processes(), b.processes()) for a, b in itertools.pairwise(tasks))
     return merge(tasks, max, sum, [order(a, b)[0] for a, b in itertools.chain(*pairs) if a != b], given)
 
 

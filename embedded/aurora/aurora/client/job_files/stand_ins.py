@@ -218,7 +218,7 @@ def endless(items: tuple[Any, ...]) -> bool:
 
 
 def zipped(*items: Any, **more: Any) -> Any:
-    made = zip(*items, **more)
+    made = zip(*items, **more)  # noqa: B905 # the job file decides
     return made if endless(items) else List(made)
 
 

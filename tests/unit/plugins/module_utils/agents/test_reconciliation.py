@@ -86,7 +86,7 @@ def test_nobody_who_leads_is_an_error_when_the_time_is_up(cluster):
 def test_jobs_are_counted_whose_tasks_have_not_all_ended():
     """getRoleSummary counts the others too, so a restore of three jobs told of twelve."""
     keys = [("ann", "prod", "web"), ("ann", "prod", "report"), ("ann", "prod", "report"), ("bob", "test", "web")]
-    configs = [{"key": dict(zip(("role", "environment", "name"), key))} for key in keys]
+    configs = [{"key": dict(zip(("role", "environment", "name"), key, strict=False))} for key in keys]
 
     class Leader:
         def call(self, call: str) -> dict:

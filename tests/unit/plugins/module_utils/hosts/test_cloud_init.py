@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 from __future__ import annotations
 
+import itertools
+
 import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils._hosts.rewriters import manage_etc_hosts, warnings
 
@@ -74,7 +76,7 @@ def test_values_that_mean_off(tmp_path, value):
     assert manage_etc_hosts(str(tmp_path)) is None
 
 
-@pytest.mark.parametrize(("weaker", "stronger"), list(zip(ORDER, ORDER[1:])))
+@pytest.mark.parametrize(("weaker", "stronger"), list(itertools.pairwise(ORDER)))
 def test_sources_outrank_each_other_as_cloud_init_has_it(tmp_path, weaker, stronger):
     lay_out(tmp_path, {weaker: "manage_etc_hosts: true\n"})
     assert manage_etc_hosts(str(tmp_path)) == ("true", str(tmp_path / weaker))

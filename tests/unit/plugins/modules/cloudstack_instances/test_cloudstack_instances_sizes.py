@@ -158,7 +158,7 @@ def test_a_wished_address(run, double):
 )
 def test_an_address_that_nobody_can_have(run, double, addresses, text):
     place = {"zone": "advanced-sg", "networks": ["guest-sg"]}
-    machines = [machine(name, **place, address=address) for name, address in zip("ab", addresses)]
+    machines = [machine(name, **place, address=address) for name, address in zip("ab", addresses, strict=False)]
     assert text in run(**{**wish(), "machines": machines})["msg"]
     assert writes(double) == []
 

@@ -11,7 +11,7 @@ SCHEDULERS = {"aurora_cluster": ["a", "b", "c"], "aurora_scheduler": ["a", "b", 
 
 
 def give(name, *values):
-    return {host: {} if value is None else {name: value} for host, value in zip("abc", values)}
+    return {host: {} if value is None else {name: value} for host, value in zip("abc", values, strict=False)}
 
 
 def test_the_first_scheduler_with_a_value_counts():

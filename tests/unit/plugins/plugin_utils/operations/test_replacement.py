@@ -115,7 +115,7 @@ def hostvars(kinds: tuple[str, str], wanted: str, leader: str = "one") -> dict:
                 }
             }
         }
-        for host, kind in zip(GROUPS["aurora_scheduler"], kinds)
+        for host, kind in zip(GROUPS["aurora_scheduler"], kinds, strict=False)
     }
 
 

@@ -43,12 +43,12 @@ def server(mode, first, last):
 
 
 def judge(component, *members):
-    return losses.judge_ensemble(component, dict(zip(GROUP, members)), GROUP)
+    return losses.judge_ensemble(component, dict(zip(GROUP, members, strict=False)), GROUP)
 
 
 def plan(ensembles, operation="", restart=False, **request):
     """Return the turns, the orders, and the text of all refusals."""
-    looks = {component: dict(zip(GROUP, members)) for component, members in ensembles.items()}
+    looks = {component: dict(zip(GROUP, members, strict=False)) for component, members in ensembles.items()}
     groups = dict.fromkeys(looks, GROUP)
     rows = states.plan(looks, groups, operation, dict.fromkeys(looks, "requested") if restart else None)
     orders = recovery.plan_recovery(rows, looks, groups, operation, recovery.Request(**request))
@@ -222,7 +222,7 @@ def test_a_damaged_member_does_not_stop_the_renewal_of_expired_certificates():
 
 
 def test_a_backup_replaces_the_registry_of_masters_that_have_started_empty():
-    looks = dict(zip(GROUP, [holder(MASTER, "none"), emptied(MASTER), emptied(MASTER)]))
+    looks = dict(zip(GROUP, [holder(MASTER, "none"), emptied(MASTER), emptied(MASTER)], strict=False))
     assert restoring.needs_backup(MASTER, looks, GROUP)
 
 
@@ -265,7 +265,11 @@ def test_a_stopped_server_with_a_gap_does_not_keep_the_others_from_starting():
 
 
 def test_the_plan_names_a_damaged_file_that_the_run_leaves():
-    looks = {ZOOKEEPER: dict(zip(GROUP, [holder(ZOOKEEPER, **GAP), holder(ZOOKEEPER, "leader"), holder(ZOOKEEPER)]))}
+    looks = {
+        ZOOKEEPER: dict(
+            zip(GROUP, [holder(ZOOKEEPER, **GAP), holder(ZOOKEEPER, "leader"), holder(ZOOKEEPER)], strict=False)
+        )
+    }
     rows = states.plan(looks, {ZOOKEEPER: GROUP})
     recovery.plan_recovery(rows, looks, {ZOOKEEPER: GROUP}, "", recovery.Request())
     lines = [" ".join(line.split()) for line in table.table(rows)]
@@ -307,7 +311,10 @@ def test_no_quorum_starts_beside_a_possible_survivor_that_runs():
     [((7, 1), (7, 0), "a", "b"), ((7, 1), (6, 0), "", "a"), ((7, 1), (6, 0), "b", "b"), ((7, 0), (6, 0), "b", "a")],
 )
 def test_the_source_is_the_newest_survivor_with_the_fewest_holes(first, second, named, source):
-    looks = {host: holder(SCHEDULER, "none", at, holes=holes) for host, (at, holes) in zip("ab", (first, second))}
+    looks = {
+        host: holder(SCHEDULER, "none", at, holes=holes)
+        for host, (at, holes) in zip("ab", (first, second), strict=False)
+    }
     assert restoring.choose_source(losses.judge_ensemble(SCHEDULER, looks, GROUP), looks, named) == source
 
 

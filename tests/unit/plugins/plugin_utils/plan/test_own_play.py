@@ -38,7 +38,7 @@ FREE = {"unordered": ["b", "c"]}
     ],
 )
 def test_a_member_gets_the_turn_that_its_play_can_give(members, play, turn, refusal):
-    plan = plan_play(Play(ZOOKEEPER, ["a"], **play), dict(zip(GROUP, members)), {ZOOKEEPER: GROUP})
+    plan = plan_play(Play(ZOOKEEPER, ["a"], **play), dict(zip(GROUP, members, strict=False)), {ZOOKEEPER: GROUP})
     assert plan["phases"] == {ZOOKEEPER: {"a": turn}}
     assert [refusal in text for text in plan["refusals"]] == ([True] if refusal else [])
 
@@ -48,7 +48,7 @@ def test_a_member_gets_the_turn_that_its_play_can_give(members, play, turn, refu
 )
 def test_zookeeper_keeps_a_port_that_several_masters_know(ports, masters, refused):
     looks = dict.fromkeys(GROUP, member(ZOOKEEPER, settings={"clientPort": "1"}))
-    assert cuts_off_ensembles(looks, dict(zip(GROUP, ports)), {"mesos_master": masters}) == refused
+    assert cuts_off_ensembles(looks, dict(zip(GROUP, ports, strict=False)), {"mesos_master": masters}) == refused
 
 
 @pytest.mark.parametrize(("masters", "state"), [({}, "refused"), ({"a": member("mesos_master")}, "restart")])

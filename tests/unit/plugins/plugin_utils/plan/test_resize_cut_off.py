@@ -129,7 +129,7 @@ def test_what_was_cut_off_is_completed(component, before, after, stopped):
     assert steps > 0
     for cut in range(steps):
         ensemble = Ensemble(component, before, machines)
-        for _step in zip(range(cut + 1), ensemble.run(after)):
+        for _step in zip(range(cut + 1), ensemble.run(after), strict=False):
             pass
         for member in ensemble.members.values():
             member.up = member.up and not stopped

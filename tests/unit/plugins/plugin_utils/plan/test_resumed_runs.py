@@ -10,7 +10,7 @@ from test_losses import MASTER, damaged, holder, new
 
 
 def resume(operation, members, **request):
-    looks, groups = {MASTER: dict(zip(GROUP, members))}, {MASTER: GROUP}
+    looks, groups = {MASTER: dict(zip(GROUP, members, strict=False))}, {MASTER: GROUP}
     rows = states.plan(looks, groups, operation, resumes=True)
     orders = recovery.plan_recovery(rows, looks, groups, operation, recovery.Request(resumes=True, **request))
     return orders, " ".join(orders.refusals + [row.reason for row in rows if row.state == "refused"])

@@ -150,7 +150,7 @@ def test_releases_that_are_taken(version):
         (
             "python",
             {"version": "3.8.10", "executable": "/usr/bin/python3"},
-            "Python 3.8.10 is too old: install 3.9 or later",
+            "Python 3.8.10 is too old: install 3.11 or later",
         ),
     ],
 )

@@ -280,7 +280,7 @@ MESOS = ("mesos_master", "mesos_slave", "aurora_scheduler_mesos")
     ],
 )
 def test_one_package_in_two_versions(versions, told):
-    variables = {f"{prefix}_package_version": version for prefix, version in zip(MESOS, versions)}
+    variables = {f"{prefix}_package_version": version for prefix, version in zip(MESOS, versions, strict=False)}
     groups = {name: ["a", "b"] for name in ("mesos_master", "mesos_slave", "aurora_scheduler")}
     for chosen in ("a", "b"):  # as --limit does
         problems = Problems("ab")
