@@ -216,6 +216,7 @@ def end_instance(scheduler, instance, state="TASK_FAILED"):
 
 def open_logs(key=KEY, follow=False, previous=False):
     options = SimpleNamespace(key=key, arguments=["INSTANCES"], stderr=False, previous=previous, follow=follow)
+    options.task = None
     return logs.Job(command.Command(options))
 
 

@@ -48,6 +48,7 @@ class Double:
 
 RESULTS = {
     "getJobs": "getJobsResult",
+    "getJobSummary": "jobSummaryResult",
     "getJobUpdateSummaries": "getJobUpdateSummariesResult",
     "getQuota": "getQuotaResult",
     "populateJobConfig": "populateJobResult",
@@ -123,6 +124,7 @@ def test_cron_job_is_compared_with_its_template_and_is_no_stranger_to_status(run
     assert run("job", "status", once)[0] == 6
     ok(run("cron", "schedule", once, "jobs.aurora"))
     double.answers["getJobs"] = {"configs": [double.of("scheduleCronJob")[0]["description"]]}
+    double.answers["getJobSummary"] = {"summaries": [{"job": double.answers["getJobs"]["configs"][0], "stats": {}}]}
     assert diff() == "Scheduling this cron job will:\nnot change it\n"
     assert '\n-  "cronSchedule": "0 3 * * *",\n+  "cronSchedule": "0 4 * * *",\n' in diff("0 4 * * *")
     assert '"cmdline": "sleep 2"' in diff(seconds=2)

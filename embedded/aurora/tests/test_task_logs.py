@@ -115,6 +115,20 @@ def test_instances_and_processes_are_marked_and_a_silent_agent_is_named(site):
     assert (code, out, "found no previous task. The scheduler forgets ended tasks" in err) == (6, "", True)
 
 
+@pytest.mark.beyond_core
+def test_an_older_task_is_printed_by_its_id(site):
+    names = []
+    for day in range(3):
+        site.create({"name": "web", "cmdline": f"echo day {day}"}, service=False)
+        site.report(task := site.place(), "TASK_FINISHED")
+        names.append(task.name)
+    site.observe()
+    assert site.logs("--task", names[0])[:2] == site.logs("--task", names[0], "--follow")[:2] == (0, "day 0\n")
+    code, out, err = site.logs("--task", names[0], key=f"{KEY}/1")
+    assert (code, out, f"run `aurora job status {KEY} --history`" in err) == (6, "", True)
+    assert site.logs("--task", names[0], "--previous")[0] == site.logs("--task=")[0] == 6
+
+
 def test_each_instance_takes_one_connection_and_they_are_read_side_by_side(site):
     both, connections = threading.Barrier(2), []
 

@@ -6,18 +6,14 @@ import json
 import webbrowser
 from typing import Any
 
-from ...common.reasons import summarize_reason
-from ...common.states import KEY, TERMINAL
+from ...common.states import KEY
 from ..clusters import clusters
 from ..exit_codes import BAD_PARAMETER, FAILED, TIMEOUT, Exit, tell, wait
 from ..job_files.packed_text import show_files
-from ..watch_time import find_least_watch
 from .awaited import check_awaited
-from .command import ACTIVE, Command, Task, group_by_instance, id_of, instance_of, is_service, last_event, moment, spans
+from .command import ACTIVE, Command, Task, is_service, spans
 from .launches import Launch
-from .terminal import print_table
 
-UNITS = {"numCpus": ("cpus", ""), "ramMb": ("ram", " MB"), "diskMb": ("disk", " MB"), "numGpus": ("gpus", "")}
 KILL_LIMIT = 254  # seconds for a batch, as in upstream's client
 
 
@@ -76,105 +72,6 @@ def list_(command: Command) -> None:
 def open_(command: Command) -> None:
     print(page := command.api.page(*command.parts))
     webbrowser.open_new_tab(page)
-
-
-def fetch_shown(command: Command, key: dict[str, str]) -> list[Task]:
-    """Return the tasks that `job status` needs. Of a running service's ended tasks, --brief needs only the failures."""
-    if command.options.brief:
-        active = command.tasks(key, statuses=ACTIVE)
-        if any(map(is_service, active)):
-            failed = command.tasks(key, statuses=["FAILED"], instanceIds=[*{*map(instance_of, active)}])
-            names = {*map(id_of, active)}  # one may have failed between the two requests
-            return active + [task for task in failed if id_of(task) not in names]
-    return command.tasks(key, "getTasksStatus" if command.options.write_json else "getTasksWithoutConfigs")
-
-
-def status(command: Command) -> None:
-    if command.options.brief and command.options.write_json:
-        raise Exit(BAD_PARAMETER, "--brief and --write-json cannot be combined")
-    exact = len(command.parts) == 3 and not set("*?[") & {*command.options.key}
-    keys = [dict(zip(KEY, command.parts, strict=True))] if exact else command.matching(command.api)
-    jobs: list[dict[str, Any]] = []
-    idle = []
-    for key in keys:
-        if tasks := fetch_shown(command, key):
-            reasons = command.reasons(key) if any(task["status"] == "PENDING" for task in tasks) else {}
-            for task in tasks:
-                task["taskEvents"] = sorted(task["taskEvents"], key=lambda event: event["timestamp"])
-                if reason := reasons.get(task["assignedTask"]["taskId"]):
-                    task["pendingReason"] = reason
-            if command.options.write_json:
-                complete(tasks, command.api.known("/".join(key.values())))
-            groups: dict[str, Any] = {"active": [task for task in tasks if task["status"] not in TERMINAL]}
-            groups["inactive"] = [task for task in tasks if task["status"] in TERMINAL]
-            jobs.append({"job": "/".join([command.cluster, *key.values()]), **groups})
-        else:
-            idle.append(key)
-    if command.options.write_json:
-        nothing = {"jobspec": command.options.key, "error": "No matching jobs found"}
-        print(json.dumps(jobs or nothing, indent=2))
-        return
-    crons = [job for job in command.crons(idle[0]["role"] if exact else None) if job["key"] in idle] if idle else []
-    for job in crons:
-        name = "/".join([command.cluster, *(job["key"][part] for part in KEY)])
-        tell(f"{name} is a cron job with the schedule {job['cronSchedule']}, and has no tasks at present")
-    if not jobs and not crons:
-        raise Exit(BAD_PARAMETER, f"Found no jobs matching {command.options.key}")
-    if command.options.brief:
-        show_briefly(jobs)
-    else:
-        for title, found in ((title, job[title]) for job in jobs for title in ("active", "inactive")):
-            print(f"{title.capitalize()} tasks ({len(found)}):")
-            for task in found:
-                show(task)
-
-
-def complete(tasks: list[Task], known: dict[str, Task]) -> None:
-    """Add what scripts have found in --write-json since 0.2, and what aurora_job needs to time a restart."""
-    for task in tasks:
-        for name, value in known.get(task["assignedTask"]["taskId"], {}).items():
-            task.setdefault(name, value)
-        for event in task["taskEvents"]:
-            event.setdefault("message", None)
-        if task["status"] not in TERMINAL and (least := find_least_watch(json_of(task["assignedTask"]["task"]))):
-            task["leastWatchSecs"] = least
-
-
-def show_briefly(jobs: list[dict[str, Any]]) -> None:
-    """Print a table with the current task of each instance. Only the last column can have blanks."""
-    rows = [["INSTANCE", "STATUS", "SINCE", "HOST", "PORTS", "FAILURES", "REASON"]]
-    for job in jobs:
-        for instance, tasks in group_by_instance(job["active"] + job["inactive"]).items():
-            task, assigned, event = tasks[-1], tasks[-1]["assignedTask"], last_event(tasks[-1])
-            ports = ",".join(f"{name}={port}" for name, port in sorted((assigned.get("assignedPorts") or {}).items()))
-            failures = sum(one["status"] == "FAILED" for one in tasks)
-            reason = " ".join((task.get("pendingReason") or summarize_reason(task)).split())
-            where = [assigned.get("slaveHost") or "-", ports or "-"]
-            since = moment(event.get("timestamp", 0))
-            rows.append([f"{job['job']}/{instance}", task["status"], since, *where, str(failures), reason])
-    print_table(rows)
-
-
-def show(task: Task) -> None:
-    assigned, config = task["assignedTask"], task["assignedTask"]["task"]
-    key = "role: {role}, env: {environment}, name: {name}".format_map(config["job"])
-    where = f"status: {task['status']} on {assigned.get('slaveHost')}"
-    print(f"\tTask {key}, instance: {assigned['instanceId']}, {where}")
-    if reason := task.get("pendingReason"):
-        print(f"\t  reason: {reason}")
-    amounts = {name: value for resource in config["resources"] for name, value in resource.items()}
-    shown = [f"{UNITS[name][0]}: {amounts[name]}{UNITS[name][1]}" for name in UNITS if name in amounts]
-    print(f"\t  {', '.join(shown)}")
-    if assigned.get("assignedPorts"):
-        print(f"\t  assigned ports: {assigned['assignedPorts']}")
-    print(f"\t  failure count: {task['failureCount']} (max {config.get('maxTaskFailures', 1)})")
-    print(f"\t  task id: {assigned['taskId']}\n\t  events:")
-    for event in task["taskEvents"]:
-        print(f"\t   {moment(event['timestamp'])} {event['status']}: {event.get('message') or ''}")
-    if config.get("metadata"):
-        print("\t  metadata:")
-        for item in config["metadata"]:
-            print(f"\t\t  (key: '{item['key']}', value: '{item['value']}')")
 
 
 def inspect(command: Command) -> None:

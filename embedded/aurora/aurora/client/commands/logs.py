@@ -175,7 +175,9 @@ class Job:
         self.note: Callable[[int, str], None] = self.print_note
         self.noting = threading.Lock()
         self.update = self.fetch_update() if self.options.follow else []
-        if self.options.previous:
+        if self.options.task:
+            self.keep(self.fetch_named())
+        elif self.options.previous:
             self.keep(self.fetch_previous())
         else:
             self.keep(self.fetch_all() if self.options.follow else self.fetch_newest())
@@ -194,6 +196,12 @@ class Job:
 
     def fetch_all(self) -> list[Task]:
         return self.command.tasks(instanceIds=self.command.instances or [])
+
+    def fetch_named(self) -> list[Task]:
+        if tasks := self.command.tasks(instanceIds=self.command.instances or [], taskIds=[self.options.task]):
+            return tasks
+        remedy = f"To see the tasks that the scheduler remembers, run `aurora job status {self.command.name} --history`"
+        raise Exit(BAD_PARAMETER, make_safe(f"Found no task {self.options.task} of {self.options.key}. {remedy}"))
 
     def fetch_active(self) -> list[Task]:
         return self.command.tasks(instanceIds=self.command.instances or [], statuses=ACTIVE)
@@ -245,6 +253,9 @@ class Job:
 
     def refresh(self) -> None:
         """Ask for ended tasks only where one may have ended since the last look."""
+        if self.options.task:
+            self.keep(self.command.tasks(taskIds=[self.options.task]))
+            return
         before, self.update = self.update, self.fetch_update()
         is_updating = any(update["state"]["status"] in GOING for update in self.update)
         active = self.fetch_active()
@@ -274,7 +285,7 @@ class Job:
         pruned = "The scheduler forgets ended tasks after some time"
         if not by_instance:
             raise Exit(BAD_PARAMETER, f"Found no tasks of {self.options.key}. {pruned}")
-        if unknown := {*(self.command.instances or ())} - {*by_instance}:
+        if (unknown := {*(self.command.instances or ())} - {*by_instance}) and not self.options.task:
             tell(f"Found no tasks of instances {spans(unknown)}. {pruned}")
             self.code = BAD_PARAMETER
         chosen: dict[int, Task | None] = {}
@@ -390,7 +401,9 @@ class Follower:
             self.add(task, job.options.tail)
         while idle < 2:  # twice, because an update may end between the two requests
             active = any(task["status"] not in TERMINAL for task in job.tasks.values())
-            idle = 0 if active or summaries(job.command, jobKey=job.command.job, updateStatuses=GOING) else idle + 1
+            if not (active or job.options.task):
+                active = bool(summaries(job.command, jobKey=job.command.job, updateStatuses=GOING))
+            idle = 0 if active else idle + 1
             time.sleep(0 if idle else 2 * PAUSE)
             job.refresh()
             for name, task in job.tasks.items():
@@ -416,6 +429,8 @@ class Follower:
 def logs(command: Command) -> None:
     if command.options.follow and command.options.previous:
         raise Exit(BAD_PARAMETER, "--follow and --previous cannot be combined: a previous task writes nothing new")
+    if command.options.task and command.options.previous:
+        raise Exit(BAD_PARAMETER, "--task and --previous cannot be combined: each of them selects the task")
     if isinstance(sys.stdout, io.TextIOWrapper):
         sys.stdout.reconfigure(errors="backslashreplace")
     job = Job(command)

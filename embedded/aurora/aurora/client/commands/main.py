@@ -9,7 +9,7 @@ from collections.abc import Callable
 from typing import Any
 
 from ... import VERSION
-from . import cron, first_client, jobs, logs, quota, restarts, reverts, runs, tasks, top, updates, uptime
+from . import cron, first_client, jobs, logs, quota, restarts, reverts, runs, status, tasks, top, updates, uptime
 from .command import Command
 from .program import Commands, run, selection
 
@@ -35,7 +35,7 @@ COMMANDS: dict[str, Callable[[Command], None]] = {
     "job restart": restarts.restart,
     "job revert": reverts.revert,
     "job run": runs.run,
-    "job status": jobs.status,
+    "job status": status.status,
     "quota get": quota.get,
     "sla get-job-uptime": uptime.job_uptime,
     "sla get-task-up-count": uptime.task_up_count,
