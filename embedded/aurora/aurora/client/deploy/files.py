@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import Any
 
 from ...common.states import KEY
-from ...common.text import read_text
+from ...common.text import read_source
 from ..job_files import config
 from . import one_file
 from .directories import Directories
@@ -142,7 +142,7 @@ class Files:
 
     def is_part(self, path: str) -> bool:
         """Return whether a file only serves others: it may need names that the file has that includes it."""
-        return os.path.realpath(path) in self.included and not JOBS.search(read_text(path))
+        return os.path.realpath(path) in self.included and not JOBS.search(read_source(path))
 
     def result(self) -> Plain:
         """What was read, as plain data."""

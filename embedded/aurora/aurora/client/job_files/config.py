@@ -28,7 +28,7 @@ with warnings.catch_warnings():
 
 import itertools
 
-from ...common.text import read_text
+from ...common.text import read_source, read_text
 from ...protocol.structures import ENUMERATIONS
 from ..exit_codes import Exit, tell
 from ..watch_time import find_least_watch
@@ -91,7 +91,7 @@ class Reader(FileExecutor):
             raise ConfigError(f"includes are nested more than {MOST_INCLUDES} levels deep, which is the limit")
         check_size(path)
         try:
-            text = read_text(path)
+            text = read_source(path)
         except ValueError as error:
             if not from_path:
                 raise

@@ -8,7 +8,7 @@ from typing import Any
 from pystachio import Empty, Integer, String
 from pystachio.base import Object
 
-from ...common.text import read_text
+from ...common.text import read_source
 from .stand_ins import Written
 
 CoercionError = Object.CoercionError
@@ -68,7 +68,7 @@ def line_of(path: str, field: str, text: str) -> str:
     """Return "line 3: " where the file gives the field this text, or the field is in one line only."""
     word = re.escape(re.split(r"[.\[]", re.sub(r"(\[\d+\])*\]?$", "", field))[-1])
     pattern = rf"\b{word}['\"]?\s*[=:].*{re.escape(text)}"
-    lines = [number for number, line in enumerate(read_text(path).split("\n"), 1) if re.search(pattern, line)]
+    lines = [number for number, line in enumerate(read_source(path).split("\n"), 1) if re.search(pattern, line)]
     return f"line {lines[0]}: " if word and lines and (text or len(lines) == 1) else ""
 
 
