@@ -5,14 +5,19 @@
 from __future__ import annotations
 
 import http.client
-import re
 import time
 import urllib.error
 from collections.abc import Callable
 
 from ansible_collections.aurora.cluster.plugins.module_utils._aurora_api import wire
-from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import Refused, fetch, fetch_json
-from ansible_collections.aurora.cluster.plugins.module_utils._scheduler_port import NOT_LEADING, choose_port
+from ansible_collections.aurora.cluster.plugins.module_utils._aurora_api.replies import (
+    Absent,
+    Declined,
+    content,
+    read_reply,
+)
+from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import Refused, fetch
+from ansible_collections.aurora.cluster.plugins.module_utils._scheduler_port import choose_port
 
 TIMEOUT = 30  # seconds to wait for a reply; a job with thousands of tasks is slow
 PAUSE = 1
@@ -25,23 +30,9 @@ MEMBER = {
 }
 
 
-class Declined(Exception):
-    """The leading scheduler rejected the call; the message is the scheduler's own."""
-
-
-class Absent(Exception):
-    """The scheduler did not accept the call: it is not the leader, or it or its proxy does not answer."""
-
-
-def words(answer: dict) -> str:
-    """Return the messages in a scheduler's reply."""
-    return "; ".join(filter(None, (detail.get("message", "") for detail in answer.get("details", []))))
-
-
 def ask(host: str, port: int, call: str, arguments: dict, proxy_port: int | None = None) -> dict:
     """Return the result of a call to one scheduler, or {} if the reply has no result. Raises the same errors as answer_to."""
-    [result] = (answer_to(host, port, call, arguments, proxy_port).get("result") or {"": {}}).values()
-    return result
+    return content(answer_to(host, port, call, arguments, proxy_port))
 
 
 def answer_to(host: str, port: int, call: str, arguments: dict, proxy_port: int | None = None) -> dict:
@@ -59,25 +50,7 @@ def answer_to(host: str, port: int, call: str, arguments: dict, proxy_port: int 
         raise Absent(f"{host}:{port}: {error.reason}") from None
     except (OSError, http.client.HTTPException) as error:
         raise OSError(f"{host}:{port}: {call}: {error}") from error
-    if status == 404:  # an embedded scheduler before 0.3.0
-        try:
-            return {"result": {call: fetch_json(host, port, f"/apibeta/{call}", TIMEOUT, post=arguments)}}
-        except ValueError as error:
-            raise Declined(str(error)) from None
-        except (OSError, http.client.HTTPException) as error:
-            raise OSError(f"{host}:{port}: {call}: {getattr(error, 'reason', error)}") from error
-    if status in NOT_LEADING:
-        raise Absent(f"{host}:{port} {NOT_LEADING[status]}")
-    if status != 200:
-        raise Declined(f"{host}:{port}: /api returned HTTP {status} for {call}")
-    values = wire.unpack(body, wire.JSON).values
-    answer = values.get("success", {"details": [values]})
-    if answer.get("responseCode") == "ERROR_TRANSIENT":
-        raise Absent(f"{host}:{port} is not ready")
-    if answer.get("responseCode") != "OK":
-        said = words(answer) or f"{call}: {answer.get('responseCode', 'no reason given')}"
-        raise Declined(re.sub(r":? *JobConfiguration\(.*", "", said, flags=re.DOTALL))  # drop the copy of the job file
-    return answer
+    return read_reply(f"{host}:{port}", status, body)
 
 
 class Leader:

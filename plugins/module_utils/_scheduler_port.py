@@ -12,8 +12,6 @@ import urllib.error
 from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import create_context, credentials
 
 CONNECT_TIMEOUT = 5  # seconds; a call may take much longer, but status must not wait that long for a closed port
-# Status -> why a call did not reach a leader. 502 is from the proxy.
-NOT_LEADING = {307: "is not the leader", 502: "does not answer its proxy", 503: "reports no leader yet"}
 
 
 def is_local(host: str, port: int) -> bool:

@@ -10,8 +10,9 @@ from __future__ import annotations
 import time
 
 from ansible_collections.aurora.cluster.plugins.module_utils._agents import capacity
+from ansible_collections.aurora.cluster.plugins.module_utils._aurora_api.replies import content, words
 from ansible_collections.aurora.cluster.plugins.module_utils._jobs.saved import WANTED, Job, Saved, path_of
-from ansible_collections.aurora.cluster.plugins.module_utils._leader import Absent, Declined, Leader, words
+from ansible_collections.aurora.cluster.plugins.module_utils._leader import Absent, Declined, Leader
 
 ENDED_BY_ITSELF = ("FINISHED", "FAILED")
 FAILURES = ("FAILED", "LOST")
@@ -58,16 +59,14 @@ def refused(leader: Leader, jobs: list[Job]) -> dict[str, str]:
 
 
 def without_quota(leader: Leader, saved: Saved) -> dict[str, list[dict]]:
-    """Return role -> quota of the roles that have none here. If the scheduler has no quotas, the backup's remarks say so instead."""
+    """Return role -> quota of the roles that have none here."""
     found = {}
     for role, resources in {**saved.needed, **saved.quotas}.items():
         answer = leader.answer("getQuota", ownerRole=role)
         said = words(answer)  # only by the embedded scheduler, and only for a role without a limit
         if said and role in saved.needed:
             continue
-        if "not support" in said:  # up to release 1.0.0
-            saved.remarks.append(f"Skipping the quota for {role}. {said}.")
-        elif said or (_is_zero(answer["result"]["getQuotaResult"]["quota"]["resources"]) and not _is_zero(resources)):
+        if said or (_is_zero(content(answer)["quota"]["resources"]) and not _is_zero(resources)):
             found[role] = resources
     return found
 

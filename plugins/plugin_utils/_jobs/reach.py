@@ -45,7 +45,7 @@ class Reach:
         backups = rf"{re.escape(cluster)}-\d{{8}}T\d{{6}}Z[^/]*"  # and the archives of collect
         self.secret_names = re.compile(rf"/({PRIVATE_NAMES}|{backups})(/|$)")
         self.among_secrets: dict[str, bool] = {}
-        self.job_files: set[str] = set()  # elsewhere, but included or linked in a way that release 0.4 followed
+        self.job_files: set[str] = set()  # elsewhere, but linked from jobs_from or included by a file in it
 
     @functools.cached_property
     def repositories(self) -> set[str]:

@@ -17,7 +17,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 import fetch  # the role puts these two beside this file
-from aurora_api import wire
+from aurora_api import replies, wire
 
 SCHEDULER, OBSERVER = PATHS = ("/api", "/j/usage")  # of a target
 TIMEOUTS = {SCHEDULER: 60, OBSERVER: 8}  # seconds; Prometheus waits for ten
@@ -42,7 +42,7 @@ class AbsentError(Exception):
     """The daemon is down, or a scheduler does not lead. The daemon's own target reports that."""
 
 
-def request(url: str, post: bytes | None = None) -> bytes:
+def request(url: str, post: bytes | None = None) -> tuple[int, bytes]:
     parts = urlsplit(url)
     login = {**fetch.credentials(), "plain_ports": [parts.port] if parts.scheme == "http" else []}
     if login.get("authority") and os.environ.get("TARGETS_HAVE_TLS") == "no":
@@ -55,25 +55,20 @@ def request(url: str, post: bytes | None = None) -> bytes:
         if parts.path == SCHEDULER and parts.scheme == "https":
             raise  # no other target reports the proxy
         raise AbsentError from error
-    if status in (307, 404, 502, 503):  # 404 is from an observer of 1.5.0, or from Apache's; 502 is from the proxy
+    if status == 404:  # from an observer of 1.5.0, or from Apache's
         raise AbsentError
-    if status != 200:
-        raise ValueError(f"the target returned HTTP {status}")
-    return bytes(body)
+    return status, body
 
 
 def call(url: str, name: str, **arguments: object) -> Fields:
     """Return the result of one of Aurora's calls."""
-    values = wire.unpack(
-        request(url, wire.pack(wire.Message(name, wire.CALL, 0, arguments), wire.JSON)), wire.JSON
-    ).values
-    answer = values.get("success", {"details": values})
-    if answer.get("responseCode") == "ERROR_TRANSIENT":
-        raise AbsentError
-    if answer.get("responseCode") != "OK":
-        raise ValueError(f"{name} failed: {answer.get('details')}")
-    [result] = answer["result"].values()
-    return dict(result)
+    status, body = request(url, wire.pack(wire.Message(name, wire.CALL, 0, arguments), wire.JSON))
+    try:
+        return dict(replies.content(replies.read_reply("the scheduler", status, body)))
+    except replies.Absent as error:
+        raise AbsentError from error
+    except replies.Declined as error:
+        raise ValueError(f"{name} failed: {error}") from None
 
 
 def name_job(key: Fields) -> str:
@@ -118,8 +113,11 @@ def read_jobs(url: str) -> Iterator[Sample]:
 
 
 def read_use(url: str) -> Iterator[Sample]:
+    status, body = request(url)
+    if status != 200:
+        raise ValueError(f"the observer returned HTTP {status}")
     # The newest task of an instance is listed first, while the task before it may still be stopping.
-    tasks = {(task["job"], task["instance"]): task for task in reversed(json.loads(request(url))["tasks"])}
+    tasks = {(task["job"], task["instance"]): task for task in reversed(json.loads(body)["tasks"])}
     for (job, instance), task in tasks.items():
         for figure, name in USE.items():
             if job and task.get(figure) is not None:

@@ -10,6 +10,7 @@ import urllib.parse
 from typing import Any
 
 from ..protocol import wire
+from ..protocol.replies import content, is_ok, is_transient, words
 from .clusters import clusters, connect, describe_login, find_scheduler, follow_redirect, homes
 from .exit_codes import API_ERROR, AUTH, NETWORK, TIMEOUT, Exit, tell
 
@@ -34,11 +35,6 @@ ROUNDING = (
 
 class Unreached(ConnectionRefusedError):
     """No scheduler has taken the call."""
-
-
-def words(response: dict[str, Any]) -> str:
-    """What the scheduler says in its answer."""
-    return ", ".join(detail.get("message") or "Unknown error" for detail in response.get("details", []))
 
 
 def is_near_quota(reason: str) -> bool:
@@ -70,12 +66,10 @@ class Api:
         """Return the result's content, or {} where the call has nothing to say. A refusal ends the command."""
         return self.content(self.accept(self.request(name, **arguments), refused))
 
-    @staticmethod
-    def content(response: dict[str, Any]) -> dict[str, Any]:
-        return next(iter(response.get("result", {}).values()), {})
+    content = staticmethod(content)
 
     def accept(self, response: dict[str, Any], refused: int = API_ERROR) -> dict[str, Any]:
-        if response.get("responseCode") == "OK":
+        if is_ok(response):
             if said := words(response):  # such as "No tasks to kill."
                 tell(said)
             return response
@@ -97,7 +91,7 @@ class Api:
                 if not self.answered:
                     self.recognise(response)
                 self.answered = True
-                if response.get("responseCode") != "ERROR_TRANSIENT":
+                if not is_transient(response):
                     return response
                 reason = f"Scheduler {self.url} is not ready: {words(response)}"
             except (OSError, http.client.HTTPException) as error:

@@ -27,6 +27,8 @@ __cluster_monitoring_exporter:
     # With which the collection's modules ask the daemons too.
     - path: /usr/local/lib/cluster-exporter/fetch.py
       src: "{{ role_path }}/../../plugins/module_utils/_look/fetch.py"
+    - path: /usr/local/lib/cluster-exporter/aurora_api/replies.py
+      src: "{{ role_path }}/../../plugins/module_utils/_aurora_api/replies.py"
     - path: /usr/local/lib/cluster-exporter/aurora_api/structures.py
       src: "{{ role_path }}/../../plugins/module_utils/_aurora_api/structures.py"
     - path: /usr/local/lib/cluster-exporter/aurora_api/wire.py

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`aurora cron`: jobs that the scheduler starts by the clock."""
 
-from ..client import words
+from ...protocol.replies import words
 from ..exit_codes import BAD_PARAMETER, FAILED, Exit, tell
 from .command import Command
 

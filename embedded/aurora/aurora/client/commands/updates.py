@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from ...common.states import KEY, TERMINAL
-from ..client import words
+from ...protocol.replies import is_ok, words
 from ..exit_codes import BAD_PARAMETER, FAILED, TIMEOUT, UNKNOWN, Exit, tell
 from ..job_files import same
 from ..watch_time import note_long_update, note_short_update
@@ -188,7 +188,7 @@ def begin(command: Command, wanted: dict[str, Any], message: str | None, loaded:
     call = command.hooked("start_job_update", "startJobUpdate", loaded, **given)
     response = call(request={**wanted, "metadata": [*wanted.get("metadata", []), ours]}, message=message)
     result = command.api.content(response)
-    if "key" not in result and response.get("responseCode") == "OK":
+    if "key" not in result and is_ok(response):
         # The upstream scheduler says so too while an update watches its last instances, and may still roll back.
         if not (active := summaries(command, jobKey=command.job, updateStatuses=GOING)):
             print(words(response) or "Job is unchanged by proposed update.")
@@ -197,7 +197,7 @@ def begin(command: Command, wanted: dict[str, Any], message: str | None, loaded:
         reason = f"Job {command.name} is being updated; wait for update {result['key']['id']} or abort it"
         response = {"responseCode": "INVALID_REQUEST", "details": [{"message": reason}]}
     if ours not in (result.get("updateSummary") or {}).get("metadata", []):  # else an earlier attempt has begun it
-        if "key" in result and response.get("responseCode") != "OK":
+        if "key" in result and not is_ok(response):
             waiting = f"`aurora update wait {command.name} {result['key']['id']}`"
             tell(f"An update is active. Follow it with {waiting}, or run `aurora update rollback {command.name}`")
         command.api.accept(response)

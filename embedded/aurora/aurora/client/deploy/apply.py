@@ -13,7 +13,8 @@ from typing import Any
 
 from ...common.reasons import summarize_reason, word_update_failure
 from ...common.states import TERMINAL
-from ..client import Api, words
+from ...protocol.replies import is_ok, refusal, words
+from ..client import Api
 from ..commands import stalls
 from ..commands.command import ACTIVE, BRIEF, instance_of, last_event, spans
 from ..commands.updates import CLIENT_ID, ENDS, PAUSED
@@ -22,7 +23,7 @@ from ..exit_codes import NETWORK, TIMEOUT, Exit
 from ..job_files import same
 from . import health, runs
 from .order import AWAIT
-from .plan import by_job, finish, key_of, path_of, refusal, write
+from .plan import by_job, finish, key_of, path_of, write
 from .run_store import RunStore
 
 WAITING, GOING, DONE, FAILED, LEFT_OUT = "waiting", "going", "done", "failed", "left out"
@@ -164,7 +165,7 @@ class Carrier:
         ours = {"key": CLIENT_ID, "value": f"{self.given['id']} {name}"}
         response = self.api.request("startJobUpdate", request={**step["request"], "metadata": [ours]}, message="")
         found = self.api.content(response)
-        if "key" not in found and response.get("responseCode") == "OK":
+        if "key" not in found and is_ok(response):
             # The upstream scheduler says so too while an update watches its last instances, as after a repeated call.
             query = {"jobKey": key_of(step["key"]), "updateStatuses": UPDATING}
             if active := self.api.call("getJobUpdateSummaries", jobUpdateQuery=query).get("updateSummaries"):

@@ -8,14 +8,14 @@ import concurrent.futures
 import functools
 import json
 import os
-import re
 import sys
 import time
 from pathlib import Path
 from typing import Any, NoReturn
 
 from ...common.states import KEY, TERMINAL
-from ..client import Api, words
+from ...protocol.replies import is_ok, refusal, words
+from ..client import Api
 from ..clusters import clusters
 from ..commands.command import ACTIVE, id_of, instance_of, last_event
 from ..commands.quota import amounts
@@ -195,7 +195,7 @@ class Cluster:
         made["taskConfig"] = same.kept(made["taskConfig"], running)
         made = {name: value for name, value in made.items() if value is not None}
         response = self.api.request("populateJobConfig", description=made)
-        if response.get("responseCode") != "OK":
+        if not is_ok(response):
             return compare.Wanted(made, {}, refusal(response))
         digest = runs.compute_digest(job["data"]) if is_one_off(data) else ""
         return compare.Wanted(made, self.api.content(response)["taskConfig"], digest=digest)
@@ -218,7 +218,7 @@ class Cluster:
         has, refused = {}, {}
         for role in wanted:
             response = self.ask_quota(role)
-            if response.get("responseCode") != "OK" or "not support" in words(response):  # embedded, up to 1.0.0
+            if not is_ok(response):
                 refused[role] = refusal(response)
             elif not words(response):
                 has[role] = amounts(self.api.content(response).get("quota") or {})
@@ -331,7 +331,7 @@ class Cluster:
         else:
             response = self.api.request("getJobUpdateDiff", request=step["request"])
             found = self.api.content(response)
-            if response.get("responseCode") != "OK":
+            if not is_ok(response):
                 why = refusal(response)
             elif "update" not in step and not any(found.get(verb) for verb in ("add", "remove", "update")):
                 return compare.Row(row.key, row.kind, compare.SAME)  # the embedded one ignores what it does not use
@@ -376,12 +376,6 @@ class Cluster:
             step = steps[path_of(task["assignedTask"]["task"]["job"])]
             if step["state"] != order.AWAIT or id_of(task) not in self.latest:
                 step.setdefault("old", []).append(id_of(task))
-
-
-def refusal(response: Plain) -> str:
-    """Return what the scheduler says, without the whole job that some versions repeat."""
-    said = words(response) or f"request failed with {response.get('responseCode')}"
-    return re.sub(r":? *JobConfiguration\(.*", "", said, flags=re.DOTALL)
 
 
 def finish(error: BaseException) -> NoReturn:

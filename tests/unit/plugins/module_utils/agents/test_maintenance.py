@@ -84,7 +84,7 @@ def test_one_that_a_new_master_has_not_heard_of_yet_is_not_taken_for_empty():
 
 
 def answers(monkeypatch, *said):
-    """Have schedulers answer so, one after another: status, and an envelope or what /apibeta says."""
+    """Have schedulers answer so, one after another: status, and an envelope."""
     asked, left = [], list(said)
 
     def fetch(host, _port, path, _timeout, post=None):
@@ -97,7 +97,6 @@ def answers(monkeypatch, *said):
         return status, body
 
     monkeypatch.setattr(maintenance, "fetch", fetch)
-    monkeypatch.setattr(maintenance, "fetch_json", lambda *call, **more: fetch(*call, **more)[1])
     return asked
 
 
@@ -112,18 +111,12 @@ def test_the_leading_scheduler_is_asked_in_its_own_protocol(monkeypatch):
     assert asked == [("one", "/api"), ("two", "/api")]
 
 
-def test_an_embedded_scheduler_of_a_former_release_is_asked_as_it_was(monkeypatch):
-    asked = answers(monkeypatch, (404, b""), (200, MODES["statuses"]))
-    assert maintenance.Aurora(SCHEDULERS).call("drainHosts", ["a"]) == {"a": "DRAINING"}
-    assert asked == [("one", "/api"), ("one", "/apibeta/drainHosts")]
-
-
 def test_a_refusal_is_told_in_the_schedulers_words(monkeypatch):
     refusal = {"responseCode": "AUTH_FAILED", "details": [{"message": "Subject look lacks permission"}]}
     answers(monkeypatch, (307, b""), (200, refusal))
     with pytest.raises(
         maintenance.Refused,
-        match="one:8081: the scheduler is not the leader; two:8081: the scheduler rejected the call: Subject look lacks permission",
+        match="one:8081: the scheduler is not the leader; two:8081: Subject look lacks permission",
     ):
         maintenance.Aurora(SCHEDULERS).call("drainHosts", ["a"])
 
@@ -131,7 +124,7 @@ def test_a_refusal_is_told_in_the_schedulers_words(monkeypatch):
 def test_an_exception_of_the_scheduler_keeps_its_message(monkeypatch):
     reply = b'[1,"drainHosts",3,0,{"1":{"str":"Internal error processing drainHosts"},"2":{"i32":6}}]'
     monkeypatch.setattr(maintenance, "fetch", lambda *_call, post: (200, reply))
-    with pytest.raises(maintenance.Refused, match="rejected the call: Internal error processing drainHosts"):
+    with pytest.raises(maintenance.Refused, match="one:8081: Internal error processing drainHosts"):
         maintenance.Aurora(SCHEDULERS).call("drainHosts", ["a"])
 
 

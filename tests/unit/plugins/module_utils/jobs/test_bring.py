@@ -11,7 +11,6 @@ import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils import _leader as leader
 from ansible_collections.aurora.cluster.plugins.module_utils._aurora_api import wire
 from ansible_collections.aurora.cluster.plugins.module_utils._jobs import bring, saved
-from ansible_collections.aurora.cluster.plugins.module_utils._look import fetch
 from ansible_collections.aurora.cluster.plugins.modules import aurora_import
 from doubles.aurora import Scheduler, serving
 
@@ -115,21 +114,6 @@ def test_jobs_are_created_once(aurora):
     assert bring.wait(here, found.jobs, 0) == {}
 
 
-def test_quotas_are_left_out_where_the_scheduler_has_none(aurora, tmp_path):
-    """The embedded scheduler of 1.0.0 says so with an answer of zeros. The jobs come over, and the run ends without an error."""
-    scheduler, here = aurora
-    scheduler.beside["getQuota"] = "The embedded scheduler does not support quotas"
-    quota = {"role": "www-data", "quota": {"resources": [{"numCpus": 8.0}]}}
-    snapshot = {"timestamp": 1, "tasks": [task(0, config("web"))], "quotaConfigurations": [quota]}
-    (tmp_path / "backup").write_bytes(wire.pack_structure("Snapshot", snapshot))
-    schedulers = [{"host": host, "ports": [port]} for host, port in here.places]
-    wanted = {"path": str(tmp_path / "backup"), "schedulers": schedulers, "masters": [], "timeout": 0}
-    done = aurora_import.carry(wanted, only_look=False)
-    assert scheduler.changes == ["createJob web"]
-    assert (done["quotas"], done["refused"], done["late"]) == ([], {}, {})
-    assert done["remarks"] == ["Skipping the quota for www-data. The embedded scheduler does not support quotas."]
-
-
 def test_a_job_that_has_done_its_work_is_known_and_one_that_was_ended_is_not(aurora):
     scheduler, here = aurora
     for number, (service, status) in enumerate(
@@ -214,19 +198,6 @@ def test_whoever_leads_is_asked(aurora):
             leader.Leader([{"host": "127.0.0.1", "ports": ports}], 0).call("getJobs")
         ports.append(here.places[0][1])
         assert leader.Leader([{"host": "127.0.0.1", "ports": ports}], 0).call("getJobs") == {"configs": []}
-
-
-def test_an_embedded_scheduler_before_0_3_is_asked_in_its_own_way(monkeypatch):
-    asked = []
-
-    def answer(_host, _port, path, _timeout, post=None, known=None):
-        asked.append(path)
-        return (404, b"") if path == "/api" else (200, b"null")
-
-    monkeypatch.setattr(leader, "fetch", answer)
-    monkeypatch.setattr(fetch, "fetch", answer)
-    assert not leader.ask("one", 8081, "performBackup", {})
-    assert asked == ["/api", "/apibeta/performBackup"]
 
 
 def update(status: str, old: dict | None, new: dict | None) -> dict:
