@@ -8,7 +8,7 @@
   tasks:
     - name: Find how the running cluster is secured, unless this run has
       ansible.builtin.include_tasks: tasks/hold_back.yml
-      when: __aurora_cluster_member is undefined and __aurora_cluster_locks is undefined and hosts_state | default('present') != 'absent'
+      when: __aurora_cluster_survey is undefined and __aurora_cluster_locks is undefined and hosts_state | default('present') != 'absent'
       run_once: true
 
     - name: Configure the firewall

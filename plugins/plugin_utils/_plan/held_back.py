@@ -30,6 +30,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import R
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.steps import join_command
 
 Groups = Mapping[str, list[str]]
+Answers = Mapping[str, Mapping[str, Any]]
 SCHEDULER, AGENT = "aurora_scheduler", "mesos_slave"
 MOST_AGENTS = 3  # to ask
 ADDITIONS = {
@@ -42,7 +43,7 @@ ADDITIONS = {
 
 
 def describe_choice() -> str:
-    """The filter _describe_choice: return why nothing is deployed to an open cluster, with both ways."""
+    """Return why nothing is deployed to an open cluster, with both ways."""
     return (
         f"This cluster runs without passwords, so anyone who can reach its ports can run programs as root. The inventory does not set {LEVEL}, "
         "so aurora.cluster.site and the other playbooks that deploy stop. Choose one:\n"
@@ -52,10 +53,10 @@ def describe_choice() -> str:
     )
 
 
-def choose_witnesses(
+def choose_candidates(
     groups: Groups, written: str, deployed: Collection[str], holds_level: bool
 ) -> dict[str, list[str]]:
-    """The filter _lacking_witnesses: return the machines to ask in turn about the schedulers, and about the agents.
+    """The filter _security_candidates: return the machines to ask in turn about the schedulers, and about the agents.
 
     written: the inventory's level, or "". deployed: the components that get their new protections from this run.
     """
@@ -69,16 +70,38 @@ def choose_witnesses(
     return asked
 
 
+def index_answers(results: Iterable[Mapping[str, Any]]) -> Answers:
+    """Return the results of a loop over `__machine` by machine, without the skipped ones."""
+    return {result["__machine"]: result for result in results if not result.get("skipped")}
+
+
+def find_next(groups: Groups, candidates: Groups, answers: Answers) -> str:
+    """Return the machine to ask next, or "" if the answers are enough. Only a deployed machine knows what it lacks."""
+    for host in candidates[SCHEDULER]:
+        if host not in answers:
+            return host
+        lacking = answers[host].get("lacking")
+        # An interrupted upgrade leaves the schedulers unlike each other. In an open cluster, the first answer is enough.
+        if lacking is not None and (SECURITY in lacking or host not in groups.get(SCHEDULER, [])[:-1]):
+            break
+    for host in candidates[AGENT]:
+        if host not in answers:
+            return host
+        if answers[host].get("lacking") is not None:
+            break
+    return ""
+
+
 def list_held_back(
     results: Iterable[Mapping[str, Any]], hostvars: Any, deployed: Collection[str], holds_level: bool
 ) -> list[str]:
     """The filter _held_back: return what the cluster lacks and this run must not add. results: those of machine_info, the ensembles' first."""
     answers = [result for result in results if result.get("lacking") is not None]
     if answers and SECURITY in answers[0]["lacking"]:
-        return [SECURITY] if holds_level and LEVEL not in raw(hostvars, answers[0]["__witness"]) else []
+        return [SECURITY] if holds_level and LEVEL not in raw(hostvars, answers[0]["__machine"]) else []
     held = set()
     for answer in answers:
-        variables = hostvars[answer["__witness"]]
+        variables = hostvars[answer["__machine"]]
         names = [] if AGENT in deployed else [OBSERVER_LOGIN]
         if SCHEDULER not in deployed:
             is_default = TLS_PORT not in variables and variables.get(LEVEL, DEFAULT_LEVEL) == "tls"

@@ -23,14 +23,14 @@
 # The rules of tls would show an open cluster's observers to the teams. Only the rules of schedulers and agents depend on the level.
 - name: Ask this machine, or else the first deployed one, whether the cluster runs without passwords
   aurora.cluster.machine_info:
-  delegate_to: "{{ __witness }}"
+  delegate_to: "{{ __machine }}"
   delegate_facts: true
   loop: "{{ ([inventory_hostname] + __others.aurora_scheduler + __others.mesos_slave) | unique if __asks else [] }}"
-  loop_control: {loop_var: __witness, break_when: "__firewall_asked.lacking | default(none) is not none"}
+  loop_control: {loop_var: __machine, break_when: "__firewall_asked.lacking | default(none) is not none"}
   vars:
     __asks: "{{ _run_knows_level is undefined and aurora_cluster_security is undefined and __depends }}"
     __depends: "{{ 'aurora_scheduler' in group_names or 'mesos_slave' in group_names }}"
-    __others: "{{ groups | aurora.cluster._lacking_witnesses('', [], true) }}"
+    __others: "{{ groups | aurora.cluster._security_candidates('', [], true) }}"
   register: __firewall_asked
   ignore_unreachable: true
   ignore_errors: true # the rules do not depend on one other machine

@@ -26,11 +26,11 @@
 
 - name: Ask the schedulers whether the clients can use their proxy
   aurora.cluster.machine_info:
-  delegate_to: "{{ __witness }}"
+  delegate_to: "{{ __machine }}"
   delegate_facts: true
   loop: "{{ groups['aurora_scheduler'] | default([]) if _common_role == 'devtools' and aurora_cluster_security | default('') | aurora.cluster._level == 'tls'
     else [] }}"
-  loop_control: {loop_var: __witness}
+  loop_control: {loop_var: __machine}
   register: _common_schedulers
   become: true
   run_once: "{{ _common_checked.in_step }}"

@@ -13,15 +13,15 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security
     get_level,
     may_have_proxy,
 )
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.held_back import choose_witnesses, list_held_back
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.held_back import choose_candidates, list_held_back
 
 GROUPS = {"zookeeper": ["z"], "mesos_master": ["m"], "aurora_scheduler": ["s"], "mesos_slave": [*"abcd"]}
 BOTH = ["mesos_slave", "aurora_scheduler"]
 
 
 def hold(lacking, variables=None, deployed=(), holds_level=True):
-    results = [{"__witness": "dead", "problem": {}}, {"__witness": "new", "lacking": None}]
-    results += [{"__witness": "s", "lacking": names} for names in lacking]
+    results = [{"__machine": "dead", "problem": {}}, {"__machine": "new", "lacking": None}]
+    results += [{"__machine": "s", "lacking": names} for names in lacking]
     return list_held_back(results, {"s": variables or {}}, deployed, holds_level)
 
 
@@ -32,9 +32,9 @@ def test_a_written_level_outweighs_the_running_cluster():
 
 
 def test_site_asks_nobody_and_an_operation_only_a_few():
-    assert not any(choose_witnesses(GROUPS, "", BOTH, False).values())
-    assert not any(choose_witnesses(GROUPS, "none", [], True).values())
-    assert choose_witnesses(GROUPS, "", [], True) == {"aurora_scheduler": [*"smz"], "mesos_slave": [*"abc"]}
+    assert not any(choose_candidates(GROUPS, "", BOTH, False).values())
+    assert not any(choose_candidates(GROUPS, "none", [], True).values())
+    assert choose_candidates(GROUPS, "", [], True) == {"aurora_scheduler": [*"smz"], "mesos_slave": [*"abc"]}
 
 
 def test_only_an_operation_on_a_cluster_without_a_level_keeps_it_open():
