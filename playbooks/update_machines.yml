@@ -20,17 +20,10 @@
         _run_choices: "{{ groups['aurora_cluster'] }}"
 
     # A deadline that passes during the checks still means today.
-    - name: Record when the run started
-      ansible.builtin.set_fact:
-        __aurora_cluster_started: "{{ now().isoformat() }}"
-      run_once: true
-
     - name: Check that the deadline has not passed
-      ansible.builtin.fail:
-        msg: Nothing has been changed. {{ __passed | join(' ') }} Set a later time, or do not set the variable.
-      vars:
-        __passed: "{{ __aurora_cluster_chosen | aurora.cluster._passed_deadlines(hostvars, __aurora_cluster_started) }}"
-      when: __passed | length > 0
+      aurora.cluster.update_plan:
+        step: start
+      register: __aurora_cluster_started
       run_once: true
 
 - name: Find how the running cluster is secured
@@ -55,37 +48,23 @@
   vars: &proxy
     __proxy: "{{ 'aurora_cluster_proxy' | aurora.cluster._read }}"
   tasks:
-    - name: Read the options of each machine
-      ansible.builtin.set_fact:
-        __aurora_cluster_wishes: "{{ __aurora_cluster_chosen | aurora.cluster._machine_wishes(hostvars, __aurora_cluster_started) }}"
-      run_once: true
-
     - name: Check for updates
-      aurora.cluster.machine_updates:
-        refresh: true
-        only_security: "{{ __aurora_cluster_wishes[inventory_hostname].only_security }}"
-        versions: "{{ __aurora_cluster_wishes[inventory_hostname].versions }}"
-        release: "{{ __aurora_cluster_wishes[inventory_hostname].release }}"
-        hosts_block: "{{ hosts_block if hosts_block is defined else groups | aurora.cluster.cluster_name(hostvars) }}"
+      aurora.cluster.update_plan:
+        step: list
       environment: "{{ __proxy }}"
       register: __aurora_cluster_waiting
       when: inventory_hostname in __aurora_cluster_chosen
 
-    - name: Query the running cluster
-      aurora.cluster.cluster_state:
-        members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
+    - name: Plan the updates
+      aurora.cluster.update_plan:
+        step: plan
       vars: &asker
         # A machine whose update was interrupted may have lost the names of the others.
         __resumed: "{{ __aurora_cluster_chosen | map('extract', hostvars) | selectattr('__aurora_cluster_waiting.begun')
           | map(attribute='inventory_hostname') }}"
         __asker: "{{ ansible_play_hosts | reject('in', __resumed) | first | default(inventory_hostname) }}"
       delegate_to: "{{ __asker }}"
-      register: __aurora_cluster_state
-      run_once: true
-
-    - name: Plan the updates
-      ansible.builtin.set_fact:
-        __aurora_cluster_updates: "{{ __aurora_cluster_wishes | aurora.cluster._machine_plan(hostvars, groups, __aurora_cluster_state) }}"
+      register: __aurora_cluster_updates
       run_once: true
 
     - name: Show the plan

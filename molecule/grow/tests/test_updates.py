@@ -70,7 +70,7 @@ def test_an_interrupted_update_is_completed(two_agents):
     assert "two update, reboot 1 update (update-test); /run/reboot-required exists" in plan.words
     assert "three update 1 update (update-test)" in plan.words
 
-    CLUSTER.cut("Check what needs restarting after the updates", PLAYBOOK, variables=only)
+    CLUSTER.cut("Determine whether to reboot the machine", PLAYBOOK, variables=only)
     assert on("two", "cat /var/lib/aurora-cluster/update.json")
     assert installed("three") == "1"
 

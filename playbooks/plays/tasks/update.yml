@@ -59,19 +59,10 @@
       poll: 2
       when: __row.installs
 
-    - name: Check what needs restarting after the updates
-      aurora.cluster.machine_updates:
-        <<: *asked
-      register: __aurora_cluster_waiting
-
     - name: Determine whether to reboot the machine
-      ansible.builtin.set_fact:
-        __aurora_cluster_next_step: "{{ __row | aurora.cluster._machine_step(__aurora_cluster_waiting) }}"
-
-    - name: Check that no program has blocked the reboot since the plan
-      ansible.builtin.fail:
-        msg: "{{ inventory_hostname }}: {{ __aurora_cluster_waiting.inhibitors | join(' ') }}"
-      when: __aurora_cluster_next_step.reboot and __aurora_cluster_waiting.inhibitors | length > 0
+      aurora.cluster.update_plan:
+        step: next
+      register: __aurora_cluster_next_step
 
     - name: Drain the agents whose machines now need a reboot
       ansible.builtin.include_tasks: update_drain.yml
@@ -86,7 +77,7 @@
           ansible.builtin.reboot:
             reboot_command: systemctl reboot # molly-guard replaces shutdown, and waits for an answer
             # The action takes any other output of a login shell for a new boot. This test fails until the boot id has changed.
-            test_command: "! grep --quiet {{ __aurora_cluster_waiting.computer[:36] | quote }} /proc/sys/kernel/random/boot_id"
+            test_command: "! grep --quiet {{ __aurora_cluster_next_step.boot_id | quote }} /proc/sys/kernel/random/boot_id"
             reboot_timeout: "{{ __row.wish.reboot_timeout }}"
 
         - name: Reacquire the cluster lock

@@ -15,6 +15,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._components import 
 from ansible_collections.aurora.cluster.plugins.module_utils._computer import computer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.routes import is_local
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import agent_names, setting
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import select_looks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import machines
@@ -34,9 +35,9 @@ def package_versions(facts: Mapping[str, Any]) -> dict[str, str]:
     return {program["name"]: program["version"] for program in programs if program.get("version")}
 
 
-def read_wish(given: Mapping[str, Any], now: str) -> machines.Wish:
+def read_options(given: Mapping[str, Any], now: str) -> dict[str, Any]:
     """Return the options of a machine from its variables. Nothing else in the playbook reads these variables."""
-    return machines.Wish(
+    options = machines.Wish(
         reboot=read(given, "update_machines_reboot"),
         release=read(given, "update_machines_release") or "",
         outage=read(given, "update_machines_outage"),
@@ -48,18 +49,13 @@ def read_wish(given: Mapping[str, Any], now: str) -> machines.Wish:
         names=read(given, "hosts_manage"),
         overload=read(given, "mesos_slave_drain_overload"),
     )
-
-
-def read_wishes(hosts: list[str], hostvars: Mapping[str, Any], now: str) -> dict[str, dict[str, Any]]:
-    """Return host -> its options."""
-    return {host: asdict(read_wish(hostvars[host], now)) for host in hosts}
+    return asdict(options)
 
 
 def machine_plan(
-    wishes: Mapping[str, Any], hostvars: Mapping[str, Any], groups: Mapping[str, list[str]], state: Mapping[str, Any]
+    hosts: list[str], hostvars: Mapping[str, Any], groups: Mapping[str, list[str]], state: Mapping[str, Any]
 ) -> dict[str, Any]:
-    """Return the plan (plugin_utils/_plan/machines.py). wishes: from read_wishes. state: what the module cluster_state returned."""
-    hosts = list(wishes)
+    """Return the plan (plugin_utils/_plan/machines.py). state: what the module cluster_state returned."""
     leaders = {
         host: sum(host in (groups.get(component) or []) and leads(hostvars[host], component) for component in ENSEMBLES)
         for host in hosts
@@ -69,9 +65,9 @@ def machine_plan(
     drained = [
         host for host in hosts if registered.get(agent_names([host], hostvars)[0], bool(hostvars[host][SEEN]["begun"]))
     ]
-    # dataclasses cannot copy Ansible's own dictionaries.
-    options = {host: machines.Wish(**{**wish, "versions": {**wish["versions"]}}) for host, wish in wishes.items()}
     looks = {host: hostvars[host][SEEN] for host in hosts}
+    # dataclasses cannot copy Ansible's own dictionaries.
+    options = {host: machines.Wish(**plain(facts["options"])) for host, facts in looks.items()}
     local = [host for host in groups.get("cluster_balancer") or [] if is_local(hostvars[host])]
     plan = machines.plan(looks, groups, leaders, drained, options, computer(), local)
     batches = list_drain_batches(plan, setting(hostvars, groups, "mesos_slave_serial"))

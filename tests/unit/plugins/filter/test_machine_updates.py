@@ -14,13 +14,13 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.machine_updat
     list_passed_deadlines,
     machine_turns,
     package_versions,
-    read_wishes,
+    read_options,
 )
 
 PLAYBOOKS = Path(__file__).parents[4] / "playbooks"
 # A variable of the user that is read, as opposed to a key that is set. The proxy is no order, and may contain a password.
 OPTION = re.compile(
-    r"\b(?:update_machines|mesos_slave|aurora_cluster(?!_proxy))_\w+|\bhostvars\[|__aurora_cluster_wishes"
+    r"\b(?:update_machines|mesos_slave|aurora_cluster(?!_proxy))_\w+|\bhostvars\[|__aurora_cluster_waiting"
 )
 
 
@@ -45,8 +45,8 @@ def test_options_are_those_of_each_machine():
         "a": {"ansible_facts": {}},
         "b": {"ansible_facts": {}, "update_machines_security": "y", "update_machines_release": "trixie"},
     }
-    wishes = read_wishes(["a", "b"], hostvars, "2026-12-23T04:10:00")
-    assert [(wish["only_security"], wish["release"]) for wish in wishes.values()] == [(False, ""), (True, "trixie")]
+    wishes = [read_options(variables, "2026-12-23T04:10:00") for variables in hostvars.values()]
+    assert [(wish["only_security"], wish["release"]) for wish in wishes] == [(False, ""), (True, "trixie")]
 
 
 def test_a_time_of_day_is_the_next_one():
@@ -69,8 +69,8 @@ def test_a_late_start_is_refused(until, now):
 def test_a_late_start_is_refused_before_the_machines_are_checked():
     plays = (PLAYBOOKS / "update_machines.yml").read_text()
     before, _preflight, after = plays.partition("preflight.yml")
-    assert "_passed_deadlines(hostvars, __aurora_cluster_started)" in before
-    assert "_machine_wishes(hostvars, __aurora_cluster_started)" in after
+    assert "step: start" in before
+    assert "step: list" in after
 
 
 @pytest.mark.parametrize("text", ["300", "25:00", "5 o'clock"])
@@ -101,5 +101,5 @@ def test_hosts_of_a_turn():
 
 def test_no_for_the_reboot_is_answered_with_the_right_form():
     with pytest.raises(AnsibleError, match="never") as error:
-        read_wishes(["a"], {"a": {"ansible_facts": {}, "update_machines_reboot": False}}, "2026-12-23T04:10:00")
+        read_options({"ansible_facts": {}, "update_machines_reboot": False}, "2026-12-23T04:10:00")
     assert "quotes" not in str(error.value)

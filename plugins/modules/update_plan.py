@@ -1,0 +1,45 @@
+#!/usr/bin/python
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: update_plan
+author: The aurora.cluster authors (!UNKNOWN)
+version_added: 3.0.0
+short_description: (internal) Plan the updates and reboots of machines
+description:
+  - Makes the decisions of the playbook C(update_machines). Each step reads what the playbook has registered of the steps before it.
+options:
+  step:
+    description:
+      - V(start) notes the time, and fails if a deadline has just passed.
+      - V(list) reads a machine's options, refreshes its package lists, and lists its updates.
+      - V(plan) queries the cluster, and plans the turns of all machines.
+      - V(next) decides after the installation whether the machine reboots. It fails if a program blocks the reboot.
+    type: str
+    choices: [start, list, plan, next]
+    required: true
+extends_documentation_fragment:
+  - ansible.builtin.action_common_attributes
+  - aurora.cluster.attributes
+"""
+
+EXAMPLES = r"""
+- name: Check for updates
+  aurora.cluster.update_plan:
+    step: list
+  register: __aurora_cluster_waiting
+"""
+
+RETURN = r"""
+rows:
+  description: The plan for each machine, in the order of the updates.
+  returned: by the step V(plan)
+  type: dict
+reboot:
+  description: Whether the machine reboots.
+  returned: by the step V(next)
+  type: bool
+"""
