@@ -119,8 +119,18 @@ def port():
 )
 def test_answer(port, endpoint, response, code, reason):
     said = health.HttpProbe(port, HttpCheck(endpoint, response, code), 5).ask()
+    said = said and said.detail
     assert (said or "").startswith(f"GET http://localhost:PORT{reason}".replace("PORT", str(port)) if reason else "")
     assert bool(said) == bool(reason)
+
+
+@pytest.mark.parametrize("answer", [b"HTTP/1.0 500 Error\r\n\r\nhush", b"hush\r\n", b"HTTP/hush 200 OK\r\n\r\n"])
+def test_only_the_detail_has_the_answer(answer):
+    with socket.create_server(("127.0.0.1", 0)) as server, ThreadPoolExecutor() as pool:
+        reason = pool.submit(health.HttpProbe(server.getsockname()[1], HttpCheck(), 30).ask)
+        with server.accept()[0] as connection:
+            connection.sendall(answer)
+            assert ("hush" in reason.result(), "hush" in reason.result().detail) == (False, True)
 
 
 def test_slow_answer_names_its_setting():

@@ -109,10 +109,11 @@ def test_the_observer_shows_each_login_its_roles(declared, observe, tmp_path):
     port, run = observe(), write_ours(tmp_path / "agent", "t2", job="www-data/prod/web")
     (run / "sandbox/note").write_text("x")
     there, here = (f"http://{address}:{port}" for address in (THERE, HERE))
-    for path in ("task/t2", "rawtask/t2", "process/t2/one", "download/t2/note", "j/task/t2", "j/processes?task_id=t2"):
+    pages = ("task/t2", "rawtask/t2", "process/t2/one", "download/t2/note")
+    for path in (*pages, "j/task/t2", "j/processes?task_id=t2", "j/health?task_id=t2"):
         statuses = [get(f"{there}/{path}", headers=who)[0] for who in (MIA, ANN, {})]
         assert (statuses, get(f"{here}/{path}", headers=TASK)[0]) == ([200, 200, 401], 401), path
-    assert [get(f"{there}/{path}/t1", headers=MIA)[0] for path in ("task", "browse", "j/task")] == [403] * 3
+    assert [get(f"{there}/{path}/t1", headers=MIA)[0] for path in ("task", "browse", "j/task", "j/health")] == [403] * 4
 
     def listed(address, who):
         page, tasks = (get(f"{address}/{path}", headers=who)[1] for path in ("main", "j/task_ids"))

@@ -109,6 +109,23 @@ def ask(tmp_path, monkeypatch):
 # --- records ---------------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.parametrize(
+    ("state", "recorded", "left", "shown"),
+    [
+        ("RUNNING", "passing", 600, "passing"),
+        ("RUNNING", "passing", -1, "unknown"),  # the disk may be full
+        ("RUNNING", "failing", -1, "failing"),
+        ("KILLED", "passing", -1, "passing"),
+    ],
+)
+def test_a_passed_check_of_a_running_task_expires(tmp_path, ask, state, recorded, left, shown):
+    run = write_ours(tmp_path, "web", state=state)
+    assert ask("/j/health/web") == {"web": None}
+    check = {"state": recorded, "since": 1, "checked": 2, "result": "", "expires": time.time() + left}
+    (run / "checkpoints/health.json").write_text(json.dumps(check))
+    assert ask("/j/health?task_id=web,gone")["web"]["state"] == shown
+
+
 def test_tasks_of_all_kinds_of_executors_are_shown(ask, tmp_path):
     write_ours(tmp_path, "new")
     write_former(tmp_path, "former")

@@ -3,6 +3,7 @@
 
 import json
 import os
+import re
 import select
 import socket
 import socketserver
@@ -12,6 +13,7 @@ from types import SimpleNamespace
 
 import pytest
 from agent import AgentServer, launch
+from aurora.client.commands import failures
 from aurora.client.commands.logs import Job
 from aurora.common import web
 from conftest import free_port, until
@@ -47,8 +49,9 @@ class Site:
         assert any(("also" if settings else "listening") in line for line in program.stderr)
         self.observers[host] = program
 
-    def create(self, *processes, instances=1, service=True, **more):
-        data = json.dumps({"task": {"finalization_wait": 1, "processes": processes, **more}, "lifecycle": {}})
+    def create(self, *processes, instances=1, service=True, check=None, **more):
+        task = {"finalization_wait": 1, "processes": processes, **more}
+        data = json.dumps({"task": task, "lifecycle": {}} | ({"health_check_config": check} if check else {}))
         job = {"job": {**SERVICE["job"], "name": "talk"}, "executorConfig": {"name": "AuroraExecutor", "data": data}}
         self.scheduler.create({**SERVICE, **job, "isService": service}, instances)
 
@@ -162,6 +165,34 @@ def test_status_sends_no_control_character_to_the_terminal(site):
     (site.base / "clusters.json").write_text(json.dumps([site.entry]))
     command = [site.installed / "usr/bin/aurora", "job", "status", KEY]
     assert r"ill\x1b[2J" in subprocess.check_output(command, env=site.environment, text=True)
+
+
+def test_status_tells_the_last_check_and_its_output_reaches_no_scheduler(site, monkeypatch):
+    def status(*words):
+        command = [site.installed / "usr/bin/aurora", "job", "status", KEY, *words]
+        return subprocess.check_output(command, env=site.environment, text=True)
+
+    (site.base / "clusters.json").write_text(json.dumps([site.entry]))
+    shell = {"shell_command": "cd; if [ -e ill ]; then cat ill; exit 3; fi"}
+    check = {"health_checker": {"shell": shell}, "interval_secs": 0.1, "initial_interval_secs": 0, "timeout_secs": 50}
+    site.create({"name": "web", "cmdline": "sleep 600"}, check=check)
+    site.observe()
+    task = site.place()
+    until("it passes", lambda: "\t  health check: passing since 20" in status())
+    (task.sandbox / "next").write_text("hush")
+    (task.sandbox / "next").rename(task.sandbox / "ill")
+    until("it fails", lambda: "TASK_FAILED" in task.agent.states())
+    failing = re.compile(r"RUNNING .* Health check failing since \S+: .* exited with code 3: hush\.$")
+    until("the table has the check", lambda: failing.search(status("--brief")))
+    assert "hush" not in json.dumps(task.agent.updates)
+    assert (task.sandbox.parent / "checkpoints/health.json").stat().st_mode & 0o777 == 0o600
+    with site.scheduler.changing():
+        site.scheduler.update({**task.agent.updates[-1], "uuid": None})
+    until("the ended task has the check", lambda: "exited with code 3: hush\n" in status())
+    monkeypatch.setenv("AURORA_CONFIG_ROOT", str(site.base))
+    command = SimpleNamespace(cluster="example", name=KEY, api=SimpleNamespace(leader=lambda: "http://127.0.0.1"))
+    said = failures.explain(command, site.scheduler.tasks("FAILED"))
+    assert said[1] == "Its last health check: The health check exited with code 3: hush"
 
 
 def test_following_goes_on_when_old_output_is_dropped(site):

@@ -11,6 +11,7 @@ from .clusters import connect, describe_login, observer_url
 from .exit_codes import AUTH, BAD_CONFIG, NETWORK, Exit
 
 ANSWER = 30  # seconds, once the observer has accepted the connection
+CONNECTIONS = 128  # that stay open; a process may have as few as 256 open files
 LARGEST = 8 * 1024 * 1024  # bytes of an answer
 URL = re.compile(r"https?://(?:[\w.-]+|\[[\da-f:.]+\])(?::\d{1,5})?", re.ASCII | re.IGNORECASE)
 
@@ -62,7 +63,7 @@ class Observer:
             where = urllib.parse.urlsplit(self.scheduler).hostname
             raise self.fail(AUTH, f"requires a login: add 'machine {where} login NAME password PASSWORD' to ~/.netrc")
 
-    def ask(self, *parts: object, **query: int) -> Any:
+    def ask(self, *parts: object, **query: int | str) -> Any:
         """Return the JSON at this path, or None if the observer has no such task or file."""
         path = "".join(f"/{urllib.parse.quote(str(part), safe='')}" for part in parts)
         path += f"?{urllib.parse.urlencode(query)}" if query else ""

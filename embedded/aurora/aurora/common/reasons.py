@@ -7,6 +7,8 @@ from typing import Any
 # The words of our executor, of Mesos and of the upstream scheduler. Mesos' figure includes the executor's share.
 OUT_OF_MEMORY = re.compile(r"The task used more than \d+ MB of memory|Memory limit exceeded|Task used more memory than")
 TMP_COUNTS = "Files in /tmp count as memory on this agent."
+HEALTHY, UNCHECKED = "Task is healthy.", "No health-check defined, task is assumed healthy."
+CHECK_FAILED = "Failed health check!"
 
 
 def find_last_event(task: dict[str, Any]) -> dict[str, Any]:

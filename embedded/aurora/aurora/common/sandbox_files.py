@@ -10,6 +10,7 @@ from pathlib import Path
 # A file with this ending lies beside a log whose oldest output the executor has dropped. It is empty, or it describes
 # the last file that was replaced by its end: "OLD_INODE NEW_INODE DROPPED_BYTES".
 DROPPED = ".dropped"
+LAST_CHECK = "health.json"  # in the directory `checkpoints`
 
 
 def open_below(base: str | Path, parts: Iterable[str]) -> int:

@@ -10,8 +10,10 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from ..common.grace import PAUSE
+from ..common.reasons import HEALTHY, UNCHECKED
 from . import health, routes
 from .events import Healthy
+from .health_record import Recorder
 from .job import JobError
 from .runner import Runner
 
@@ -20,7 +22,6 @@ if TYPE_CHECKING:
 
 ANNOUNCE = 3  # seconds that RUNNING waits for ZooKeeper's first answer, in order to tell of a refusal
 NOTICE = 2  # seconds for balancers to check an instance that has become ready
-HEALTHY, UNCHECKED = "Task is healthy.", "No health-check defined, task is assumed healthy."
 
 
 class Readiness:
@@ -56,10 +57,13 @@ class Readiness:
         """Report the task when it is healthy, and end it when it is no longer healthy."""
         config = self.given.job.health_check_config
         judge, told = health.Judge(config), False
+        recorder = Recorder(self.runner.sandbox.run, config)
         while not self.over.is_set():
             snoozes = os.path.lexists(self.runner.sandbox.path / ".healthchecksnooze")
             was_unpacking = self.runner.is_unpacking()
             reason = None if snoozes else check()
+            if not self.over.is_set():  # or the task's end has failed the check
+                recorder.record(reason, snoozes)
             # The checks go on during a download, because a program may serve without it.
             if reason and was_unpacking and not judge.runs:
                 judge.excuse_failure()

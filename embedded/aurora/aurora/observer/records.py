@@ -12,7 +12,7 @@ import time
 from pathlib import Path
 from typing import Any
 
-from ..common.sandbox_files import open_below
+from ..common.sandbox_files import LAST_CHECK, open_below
 from ..protocol import wire
 from .frameworks import PREFIX, forget_others, list_directories
 
@@ -47,6 +47,19 @@ def read(run: Path) -> Record:
         only = {"state": process["state"], "code": process.get("code"), "pid": None, "started": None, "ended": None}
         process.setdefault("runs", [] if process["state"] == "WAITING" else [only])
     return task
+
+
+def read_last_check(run: Path, task: Record) -> Record | None:
+    """Return None for a task without a check, before its first check, and under an executor that records none."""
+    try:
+        with open(open_below(run, ["checkpoints", LAST_CHECK])) as file:
+            check = json.load(file)
+        is_overdue = check.pop("expires") < time.time()
+    except (OSError, ValueError, KeyError):
+        return None
+    if check["state"] != "failing" and (task["state"] == "LOST" or (is_overdue and task["state"] == "RUNNING")):
+        return {"state": "unknown", "checked": check["checked"], "result": "The executor has recorded no recent check"}
+    return check
 
 
 def read_upstream(run: Path) -> Record:

@@ -9,6 +9,7 @@ from ...common.reasons import summarize_reason, word_update_failure
 from ..exit_codes import Exit
 from ..observers import Observer
 from .command import Command, Task, id_of, instance_of, is_service, spans
+from .health import was_ended_by_check
 from .terminal import make_safe
 
 MOST_INSTANCES, MOST_PROCESSES, MOST_LINES, MOST_BYTES = 3, 3, 10, 4096
@@ -31,7 +32,7 @@ def read_end(log: Log, run: int) -> str:
 
 
 def read_errors(command: Command, task: Task) -> list[str]:
-    """Return paragraphs with the standard error of the processes that failed, or of all processes if none did."""
+    """Return paragraphs: a failed check, and the standard error of the processes that failed, or of all if none did."""
     observer = Observer(command.cluster, task["assignedTask"]["slaveHost"], command.api.leader())
     processes = (observer.ask("j", "processes", id_of(task)) or {}).get(id_of(task))
     if not processes:
@@ -44,7 +45,9 @@ def read_errors(command: Command, task: Task) -> list[str]:
             paragraphs.append(f"The end of the standard error of process {name}:\n{textwrap.indent(text, '  ')}")
         if len(paragraphs) == MOST_PROCESSES:
             break
-    return paragraphs or ["The task wrote nothing to its standard error."]
+    check = (observer.ask("j", "health", id_of(task)) or {}).get(id_of(task)) if was_ended_by_check(task) else None
+    results = [f"Its last health check: {check['result']}"] if check and check["state"] == "failing" else []
+    return results + (paragraphs or ["The task wrote nothing to its standard error."])
 
 
 def pick_first(tasks: list[Task]) -> dict[int, Task]:

@@ -17,7 +17,7 @@ from ...common.log_files import LOST_OUTPUT, Log
 from ...common.reasons import summarize_reason
 from ...common.states import TERMINAL
 from ..exit_codes import AUTH, BAD_CONFIG, BAD_PARAMETER, FAILED, Exit, tell
-from ..observers import Observer
+from ..observers import CONNECTIONS, Observer
 from .command import (
     ACTIVE,
     Command,
@@ -34,7 +34,6 @@ from .terminal import Lines, make_safe
 from .updates import GOING, summaries
 
 PAUSE = 1.0  # seconds between two requests for news
-CONNECTIONS = 128  # that stay open; a process may have as few as 256 open files
 AHEAD = 64 * 1024  # characters of an instance that are fetched before its turn
 BRIEF = 60_000  # milliseconds: a retry that is killed this early may not have crashed yet
 CRASHES = ("FAILED", "FINISHED")  # of a service, which must not end

@@ -6,7 +6,7 @@ import json
 import time
 from typing import Any
 
-from ...common.reasons import summarize_reason
+from ...common.reasons import HEALTHY, summarize_reason
 from ...common.states import KEY, TERMINAL
 from ..copies import is_copy
 from ..exit_codes import BAD_PARAMETER, FAILED, Exit, tell
@@ -23,6 +23,7 @@ from .command import (
     last_event,
     moment,
 )
+from .health import add_health, describe_health
 from .jobs import json_of
 from .terminal import print_table
 
@@ -64,6 +65,8 @@ def status(command: Command) -> None:
     if len(forms) > 1:
         raise Exit(BAD_PARAMETER, f"{' and '.join(forms)} cannot be combined")
     exact = len(command.parts) == 3 and not set("*?[") & {*command.options.key}
+    if command.options.health and (command.options.history or not exact):
+        raise Exit(BAD_PARAMETER, "--health needs the whole key of one job, and cannot be combined with --history")
     keys = [dict(zip(KEY, command.parts, strict=True))] if exact else select_jobs(command)
     jobs: list[dict[str, Any]] = []
     idle = []
@@ -81,6 +84,8 @@ def status(command: Command) -> None:
             jobs.append({"job": "/".join([command.cluster, *key.values()]), **groups})
         else:
             idle.append(key)
+    if len(jobs) == 1 and (command.options.health or not (command.options.write_json or command.options.history)):
+        add_health(command, jobs[0]["active"] + jobs[0]["inactive"])
     if command.options.write_json:
         nothing = {"jobspec": command.options.key, "error": "No matching jobs found"}
         print(json.dumps(jobs or nothing, indent=2))
@@ -113,6 +118,16 @@ def complete(tasks: list[Task], known: dict[str, Task]) -> None:
             task["leastWatchSecs"] = least
 
 
+def explain_briefly(task: Task) -> str:
+    """The scheduler's word on health dates from the task's start."""
+    reason = task.get("pendingReason") or summarize_reason(task)
+    if not (health := describe_health(task)):
+        return reason.replace(HEALTHY, "Task was healthy at its start.")
+    if task["health"]["state"] == "passing":
+        return reason
+    return f"Health check {health.rstrip('.')}. {reason.removeprefix(HEALTHY)}"
+
+
 def show_briefly(jobs: list[dict[str, Any]]) -> None:
     """Print a table with the current task of each instance. Only the last column can have blanks."""
     rows = [["INSTANCE", "STATUS", "SINCE", "HOST", "PORTS", "FAILURES", "REASON"]]
@@ -121,7 +136,7 @@ def show_briefly(jobs: list[dict[str, Any]]) -> None:
             task, assigned, event = tasks[-1], tasks[-1]["assignedTask"], last_event(tasks[-1])
             ports = ",".join(f"{name}={port}" for name, port in sorted((assigned.get("assignedPorts") or {}).items()))
             failures = sum(one["status"] == "FAILED" for one in tasks)
-            reason = " ".join((task.get("pendingReason") or summarize_reason(task)).split())
+            reason = " ".join(explain_briefly(task).split())
             where = [assigned.get("slaveHost") or "-", ports or "-"]
             since = moment(event.get("timestamp", 0))
             rows.append([f"{job['job']}/{instance}", task["status"], since, *where, str(failures), reason])
@@ -157,6 +172,8 @@ def show(task: Task) -> None:
     print(f"\tTask {key}, instance: {assigned['instanceId']}, {where}")
     if reason := task.get("pendingReason"):
         print(f"\t  reason: {reason}")
+    if health := describe_health(task):
+        print(f"\t  health check: {health}")
     amounts = {name: value for resource in config["resources"] for name, value in resource.items()}
     shown = [f"{UNITS[name][0]}: {amounts[name]}{UNITS[name][1]}" for name in UNITS if name in amounts]
     print(f"\t  {', '.join(shown)}")

@@ -9,9 +9,8 @@ from typing import Any
 
 from ...common.states import KEY
 from ..exit_codes import BAD_PARAMETER, FAILED, Exit, tell
-from ..observers import Observer
+from ..observers import CONNECTIONS, Observer
 from .command import ACTIVE, LIVE, Command, Task, id_of, instance_of
-from .logs import CONNECTIONS
 from .terminal import print_table
 
 Figures = dict[str, Any]
