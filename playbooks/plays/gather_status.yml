@@ -40,26 +40,16 @@
       timeout: *limit
       block:
         - name: Check the running cluster
-          aurora.cluster.cluster_state:
-            members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
-            routes: "{{ hostvars | aurora.cluster._routes(groups) }}"
-            work: true
+          aurora.cluster.status_info:
+            step: cluster
           register: __aurora_cluster_state
           ignore_errors: "{{ _run_timeout is defined }}"
-
-        - name: Count the healthy instances of each route
-          aurora.cluster.route_info:
-            routes: "{{ hostvars | aurora.cluster._routes(groups) }}"
-            members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
-          register: __aurora_cluster_routes
-          ignore_errors: "{{ _run_timeout is defined }}"
-          when: _run_only_daemons is undefined and __aurora_cluster_state is not failed and hostvars | aurora.cluster._routes(groups) | length > 0
 
         - name: Continue without a machine that does not answer
           ansible.builtin.import_tasks: tasks/no_answer.yml
           delegate_facts: true
           vars:
-            _run_answer: "{{ __aurora_cluster_state if __aurora_cluster_state is failed else __aurora_cluster_routes }}"
+            _run_answer: "{{ __aurora_cluster_state }}"
             _run_asked: *asker
 
 - name: Detect the monitoring machine
@@ -115,9 +105,8 @@
       timeout: *limit
       block:
         - name: Try the connections to the other machines, and read the daemons' last errors
-          aurora.cluster.outage_info:
-            members: "{{ hostvars | aurora.cluster._members_to_reach(groups, inventory_hostname, ansible_play_hosts) }}"
-            units: "{{ hostvars | aurora.cluster._units_to_examine(inventory_hostname) }}"
+          aurora.cluster.status_info:
+            step: outage
           register: _common_outage
           failed_when: false # the status must still show the rest
       rescue: *no_answer

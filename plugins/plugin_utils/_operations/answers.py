@@ -120,7 +120,6 @@ def list_hosts_to_examine(hostvars: Any, groups: Groups) -> list[str]:
 
 
 def list_units_to_examine(hostvars: Any, host: str) -> list[str]:
-    """The filter _units_to_examine."""
     return list_suspect_units(raw(hostvars, host), host)
 
 
@@ -136,7 +135,7 @@ def _has_idle_member(hostvars: Any, group: list[str], component: str) -> bool:
 def list_members_to_reach(
     hostvars: Any, groups: Groups, host: str, examined: list[str] | None = None
 ) -> dict[str, list]:
-    """The filter _members_to_reach: return the daemons that a machine tries, its own too. Agents need not reach each other."""
+    """Return the daemons that a machine tries, its own too. Agents need not reach each other."""
     if examined is None:
         return {component: members(groups.get(component, []), hostvars, component) for component in ENSEMBLES}
     votes = any(host in groups.get(component, []) for component in ENSEMBLES)

@@ -48,9 +48,6 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.unfinished import collect_answers
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.findings import compare_machines
 
-# See playbooks/plays/gather_status.yml.
-ROUTES = "__aurora_cluster_routes"
-
 
 def _with_all_units(groups: Mapping, hostvars: Mapping, row: tuple) -> tuple:
     """Return a machine's row with the stopped units that only the inspection of its components has seen, such as Alertmanager."""
@@ -137,8 +134,7 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str] | None
     timer = read_timer(name)
     all_backups = sorted([*(backups or []), *(timer.backups if timer else [])], key=os.path.basename)
     backup = all_backups[-1] if all_backups else ""
-    healthy = [hostvars[host][ROUTES]["healthy"] for host in hosts if "healthy" in hostvars[host].get(ROUTES, {})]
-    routes = describe_routes(hostvars, groups, healthy[0] if healthy else {})
+    routes = describe_routes(hostvars, groups, state.get("healthy", {}))
     empty_routes = sorted(set(state.get("empty_routes", [])))
 
     findings = compare_machines(hostvars, groups, plan, secure_it or other_secrets)

@@ -25,8 +25,8 @@
       when: aurora_cluster_pause_between_members | default(0) | int > 0 and _common_phase != 'start' and not ansible_check_mode
   rescue:
     - name: Try the connections to the ensembles
-      aurora.cluster.outage_info:
-        members: "{{ hostvars | aurora.cluster._members_to_reach(groups, inventory_hostname) }}"
+      aurora.cluster.status_info:
+        step: ensembles
       register: _common_outage
       failed_when: false # the next task fails
       ignore_unreachable: true
