@@ -59,7 +59,7 @@ RETURN:
         version_added: 1.4.0
         contains:
           kind:
-            description: V(route), V(inactive_agent), V(awaited_agent), V(crashing) or V(waiting).
+            description: V(route), V(requests), V(inactive_agent), V(awaited_agent), V(crashing) or V(waiting).
             type: str
           text:
             description: The line that the playbook prints.
@@ -68,7 +68,7 @@ RETURN:
             description: C(ROLE/ENVIRONMENT/NAME), or empty for an agent.
             type: str
           machine:
-            description: The balancer or the agent. Empty for crashing or waiting tasks.
+            description: The balancer or the agent. Empty for the other kinds.
             type: str
           route:
             description: The route's name, or empty.
@@ -92,7 +92,10 @@ RETURN:
         description: Each agent by name, with C(id), C(active), C(drained), the number of C(tasks), and the resources that it C(has) and has C(used).
         type: dict
       routes:
-        description: Each route by name, with C(address), C(job), and the C(instances) that are healthy at every balancer. These are V(null) if unknown.
+        description:
+          - Each route by name, with C(address), C(job), and the C(instances) that are healthy at every balancer. These are V(null) if unknown.
+          - Its C(responses) of the last minute are V(null) for TCP, or if unknown. They have their C(count), and the C(errors) with status 500 or above.
+            C(median_ms) is an upper limit of the median time. It is V(null) above 10 seconds, or without responses.
         type: dict
       certificates:
         description: Each deployed certificate with C(machine), C(path) and the date on which it C(expires), the earliest first.

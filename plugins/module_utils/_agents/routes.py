@@ -71,10 +71,9 @@ def ask_balancers(members: Iterable[Mapping[str, Any]]) -> tuple[dict[str, set[s
 
 
 def list_empty_routes(
-    member: Mapping[str, Any], routes: Iterable[Mapping[str, Any]]
+    member: Mapping[str, Any], routes: Iterable[Mapping[str, Any]], table: str
 ) -> list[tuple[Mapping[str, Any], str]]:
     """Return each route that has no healthy instance on a balancer, with the reason. That is "" if its job has announced nothing."""
-    table = fetch_page(member, TABLE)
     servers, failed = read_servers(table), read_failed_checks(table)
     empty = [route for route in routes if not servers.get(route["backend"], True)]
     unusable = fetch_page(member, "/unusable").split("/") if empty else []
@@ -101,7 +100,7 @@ def describe_outages(
     before: route -> its healthy instances before a change. A route that has lost them gets a message too.
     """
     try:
-        empty = list_empty_routes(member, routes)
+        empty = list_empty_routes(member, routes, fetch_page(member, TABLE))
     except (OSError, KeyError) as error:
         return [f"{member['host']}: cannot tell whether the routes have healthy instances: {error}"]
     found = []

@@ -11,7 +11,8 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils import _leader
-from ansible_collections.aurora.cluster.plugins.module_utils._agents.routes import list_empty_routes
+from ansible_collections.aurora.cluster.plugins.module_utils._agents.responses import Responses, add_responses
+from ansible_collections.aurora.cluster.plugins.module_utils._agents.routes import TABLE, fetch_page, list_empty_routes
 from ansible_collections.aurora.cluster.plugins.module_utils._look.cluster_health import REQUEST_ERRORS
 from ansible_collections.aurora.cluster.plugins.module_utils._look.framework import LASTING, name_instance
 
@@ -21,7 +22,7 @@ PENALTY = re.compile(r"penalized for ([0-9.]+) (ms|seconds)")
 
 @dataclass
 class Symptom:
-    kind: str  # route, inactive_agent, awaited_agent, crashing or waiting
+    kind: str  # route, requests, inactive_agent, awaited_agent, crashing or waiting
     text: str
     job: str = ""
     machine: str = ""
@@ -33,6 +34,7 @@ class Work:
     symptoms: list[Symptom] = field(default_factory=list)
     unchecked: list[str] = field(default_factory=list)  # what could not be asked, and why
     empty_routes: list[str] = field(default_factory=list)  # at any balancer, also without a job
+    responses: dict[str, dict[str, int | None]] = field(default_factory=dict)  # by route
 
 
 @dataclass
@@ -125,12 +127,19 @@ def find_agent_symptoms(seen: Mapping[str, Any]) -> list[Symptom]:
 
 
 def check_routes(
-    balancer: Mapping[str, Any], routes: list[dict[str, Any]], jobs: set[str], knows_jobs: bool, work: Work
+    balancer: Mapping[str, Any],
+    routes: list[dict[str, Any]],
+    jobs: set[str],
+    knows_jobs: bool,
+    responses: dict[str, Responses],
+    work: Work,
 ) -> None:
     """jobs: the jobs that have a task. knows_jobs: whether there can be no others."""
     host = balancer["host"]
     try:
-        empty = list_empty_routes(balancer, routes)
+        table = fetch_page(balancer, TABLE)
+        empty = list_empty_routes(balancer, routes, table)
+        add_responses(responses, balancer, routes, table)
     except REQUEST_ERRORS as error:
         work.unchecked.append(f"{host}: the balancer's routes are unknown: {error}")
         return
@@ -145,6 +154,17 @@ def check_routes(
             work.unchecked.append(f"{text}. Whether {job} has tasks is unknown")
 
 
+def check_responses(routes: list[dict[str, Any]], responses: Mapping[str, Responses], work: Work) -> None:
+    explained = {symptom.route for symptom in work.symptoms}
+    for route in routes:
+        name, job = route["name"], route["job"]
+        if found := responses.get(name):
+            work.responses[name] = found.summarize()
+            if found.is_failing and name not in explained:
+                share = f"{found.errors} of {found.count} responses in the last minute had status 500 or above"
+                work.symptoms.append(Symptom("requests", f"{job}: the route {name} fails: {share}", job, route=name))
+
+
 def examine_work(
     members: Mapping[str, list[dict[str, Any]]], routes: list[dict[str, Any]], seen: Mapping[str, Any], now: float
 ) -> Work:
@@ -154,8 +174,10 @@ def examine_work(
     jobs = {task["name"] for task in seen["tasks"]} | {task.job for task in waiting}
     runs_tasks = any(answer.get("running") for answer in seen["members"].get("aurora_scheduler", {}).values())
     knows_jobs = ("mesos_master" in members and not seen.get("awaited")) or not runs_tasks
+    responses: dict[str, Responses] = {}
     for balancer in members.get("cluster_balancer", []) if routes else []:
         if seen["members"]["cluster_balancer"][balancer["host"]]["mode"] not in ("down", "silent", "unknown"):
-            check_routes(balancer, routes, jobs, knows_jobs, work)
+            check_routes(balancer, routes, jobs, knows_jobs, responses, work)
+    check_responses(routes, responses, work)
     work.symptoms += find_agent_symptoms(seen) + find_task_symptoms(seen, waiting)
     return work

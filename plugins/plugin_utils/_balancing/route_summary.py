@@ -69,13 +69,28 @@ def describe_tcp_access(hostvars: Any, groups: Groups) -> list[str]:
     ]
 
 
+def _describe_responses(route: Mapping[str, Any]) -> tuple[str, str]:
+    """Return the share of errors, and the response time."""
+    if route["address"].startswith("tcp:"):
+        return "-", "-"
+    if not (responses := route["responses"]):
+        return "unknown", "unknown"
+    if not (count := responses["count"]):
+        return "no responses", "-"
+    limit = responses["median_ms"]
+    return f"{100 * responses['errors'] / count:.3g}% of {count}", f"up to {limit} ms" if limit else "over 10 s"
+
+
 def tabulate_routes(routes: Mapping[str, Mapping[str, Any]]) -> list[tuple[str, ...]]:
     def count(instances: list[str] | None) -> str:
         if not instances:
             return "unknown" if instances is None else "none"
         return f"{len(instances)}: {', '.join(instances[:FEW])}{', …' if instances[FEW:] else ''}"
 
-    return [(name, route["address"], route["job"], count(route["instances"])) for name, route in routes.items()]
+    return [
+        (name, route["address"], route["job"], *_describe_responses(route), count(route["instances"]))
+        for name, route in routes.items()
+    ]
 
 
 def list_targets(hostvars: Any, groups: Groups, healthy: Mapping[str, list[str]]) -> list[str]:

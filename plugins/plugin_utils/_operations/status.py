@@ -135,6 +135,8 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str] | None
     all_backups = sorted([*(backups or []), *(timer.backups if timer else [])], key=os.path.basename)
     backup = all_backups[-1] if all_backups else ""
     routes = describe_routes(hostvars, groups, state.get("healthy", {}))
+    for route_name, route in routes.items():
+        route["responses"] = state.get("responses", {}).get(route_name)
     empty_routes = sorted(set(state.get("empty_routes", [])))
 
     findings = compare_machines(hostvars, groups, plan, secure_it or other_secrets)

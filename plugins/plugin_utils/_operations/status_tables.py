@@ -193,7 +193,11 @@ def build_tables(
         ),
         ("Components", ("COMPONENT", "VERSION", "LEADER", "FOLLOWERS"), components(groups, hostvars, state["members"])),
         ("Agents", ("AGENT", "CPUS", "MEMORY (MB)", "DISK (MB)", "TASKS"), agents(state)),
-        ("Routes", ("ROUTE", "ADDRESS", "JOB", "HEALTHY INSTANCES"), tabulate_routes(routes)),
+        (
+            "Routes",
+            ("ROUTE", "ADDRESS", "JOB", "5XX IN 1 MIN", "MEDIAN TIME", "HEALTHY INSTANCES"),
+            tabulate_routes(routes),
+        ),
         ("What aurora.cluster.site would do", ("COMPONENT", "MACHINE", "PLAN", "WHY"), changes),
     ]
     return [table for table in tables if table[2]]

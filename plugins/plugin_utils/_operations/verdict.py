@@ -30,6 +30,7 @@ MANY = 20  # lines of problems or notes
 FEW = 5  # symptoms of one kind
 MORE = {
     "route": "routes without a healthy instance at a balancer",
+    "requests": "routes that fail most requests",
     "inactive_agent": "inactive agents with tasks",
     "awaited_agent": "agents for which the master waits",
     "crashing": "jobs with crashing tasks",
