@@ -67,7 +67,8 @@ options:
   wait:
     description:
       - Whether to wait until all tasks of the job run or have finished, and until an update has ended.
-      - The module then fails if any instance of the job fails, or if an update is rolled back.
+      - A task must have run for 5 seconds, and after a crash for longer. A service that has already done so passes at once.
+      - The module fails if an instance fails, if an instance of a service crashes three times in a row, or if an update is rolled back.
       - When killing tasks, the module always waits for them to terminate.
     type: bool
     default: true
@@ -205,24 +206,25 @@ import os
 import re
 import tempfile
 import time
+from typing import NoReturn
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
+from ansible_collections.aurora.cluster.plugins.module_utils._jobs import starts
 from ansible_collections.aurora.cluster.plugins.module_utils._netrc import use_root_home
 from ansible_collections.aurora.cluster.plugins.module_utils._packing import CONTENT_FILE, extract_archives
 
 NETWORK = 7  # the client's code for a scheduler that cannot be found
 BAD_ENDS = (4, 20)  # its codes for an update that has ended without success
 LATE = 124  # of timeout(1)
-CHANGE = re.compile(r"^\s*(add|remove|update) instances:", re.MULTILINE)  # in what `aurora job diff` prints
-UPDATE = re.compile(r"/update/([\w-]+)\s*$", re.MULTILINE)  # in the page that `aurora update start` names
-CRON = "Scheduling this cron job will:"  # in what `aurora job diff` prints
+# No exit code and no JSON tells these three things.
+INSTANCES = re.compile(r"^\s*(add|remove|update|not change) instances:", re.MULTILINE)  # both clients' `job diff`
 STOPPED = "Restart failures threshold reached"  # Apache's client says this, and then exits with 0
+LONG_WATCH = re.compile(r"Watching up to (\d+) instances for (\d+) s")  # in what `aurora update start` says
 ONE_JOB = re.compile(r"\s*[^/\s*?\[]+\s*(/\s*[^/\s*?\[]+\s*){3}")
 CHANGING = {("job", "create"), ("job", "killall"), ("job", "restart"), ("update", "start")}
 LONGEST_PAUSE = 5  # seconds by which the client may notice the end of a watch late
 USUAL_WATCH = 30  # seconds of the client's default
-LONG_WATCH = re.compile(r"Watching up to (\d+) instances for (\d+) s")  # in what `aurora update start` says
 INTERNAL = ("began", "ended", "service", "watch")  # what is known of a task and not returned
 
 
@@ -258,6 +260,7 @@ class Job:
         self.timeout = module.get_bin_path("timeout", required=True)
         self.file = module.params["file"]
         self.earlier: set[str] = set()  # ids of tasks that ended before the job was launched
+        self.known: set[str] = set()  # ids of tasks that ended before the module began
         self.waits_for = ""  # what the job's tasks were last seen to do, while it is waited for
         self.changed = False  # whether a command that changes the job was accepted, or is still at work
         self.must_finish = module.params["wait_until"] == "finished"
@@ -272,9 +275,7 @@ class Job:
             code, out, err = self.module.run_command([self.timeout, f"{left:.1f}", self.client, *arguments])
             self.changed |= arguments[:2] in CHANGING and code in (0, LATE)
         self.complaint = err.strip()
-        for warning in re.findall(
-            r"(?m)^WARNING: (.*(?:watch.secs=|leaves out|Unpack|has not run|max_total_failures).*)", err
-        ):
+        for warning in re.findall(r"(?m)^WARNING: (.*)", err):
             self.module.warn(f"{self.key}: {warning}")
         command = " ".join(["aurora", *arguments])
         if code == LATE:
@@ -283,16 +284,14 @@ class Job:
             undo = f". The update goes on. To undo it, run `aurora update rollback {self.key}`" if self.updating else ""
             self.fail(known if self.waits_for else f"{command} did not finish {late}{undo}")
         if code not in accept:
-            if self.module.params["content"] and re.search("UnpackError: .* is not a directory", err):
-                err += "Name the controller's directory in the option directories"
-            if self.module.params["content"] and "UnpackError: hidden names" in err:
-                err += "Name the controller's hidden files in the option hidden too"
+            if self.module.params["content"] and "UnpackError" in err:
+                err += "Unpack sees only the controller's directories and hidden files in the options directories and hidden"
             self.fail(
                 f"{command} failed with exit code {code}: {(err or out).strip()}", rc=code, stdout=out, stderr=err
             )
         return code, out
 
-    def fail(self, message: str, **more) -> None:
+    def fail(self, message: str, **more) -> NoReturn:
         self.module.fail_json(msg=f"{self.key}: {message}", changed=self.changed, **more)
 
     def with_file(self, *verb: str, accept: tuple = (0,)) -> tuple[int, str]:
@@ -300,37 +299,60 @@ class Job:
         options = [word for binding in bindings for word in ("--bind", binding)]
         return self.aurora(*verb, self.key, self.file, *options, accept=accept)
 
-    def tasks(self) -> tuple[list[dict], list[dict]]:
-        """(active tasks, the last of the ended ones of each instance), without those of earlier launches."""
+    def fetch(self) -> list[dict]:
+        """All tasks, as the client prints them."""
         accept = (0, NETWORK) if self.module.check_mode else (0,)
         code, out = self.aurora("job", "status", "--write-json", self.key, accept=accept)
         jobs = json.loads(out) if code == 0 else {}
         jobs = jobs if isinstance(jobs, list) else []  # {"error": "No matching jobs found"}
-        active, ended = ([describe(task) for job in jobs for task in job[name]] for name in ("active", "inactive"))
-        ended = [task for task in latest(ended) if task["id"] not in self.earlier]
+        return [task for job in jobs for task in job["active"] + job["inactive"]]
+
+    def split(self, found: list[dict]) -> tuple[list[dict], list[dict]]:
+        """(active tasks, the last of the ended ones of each instance), without those of earlier launches."""
+        tasks = [*map(describe, found)]
+        active = [task for task in tasks if task["status"] not in starts.ENDED]
+        ended = latest([task for task in tasks if task["status"] in starts.ENDED])
+        ended = [task for task in ended if task["id"] not in self.earlier]
         return sorted(active, key=lambda task: task["instance"]), ended
+
+    def has_changes(self, diff: str) -> bool:
+        """Whether the output of `aurora job diff` has a change. That of a cron job names no instances."""
+        if not (verbs := INSTANCES.findall(diff)):
+            job = self.with_file("job", "inspect", "--write-json")[1].splitlines()[-1]  # a job file may print too
+            if json.loads(job).get("cron_schedule"):
+                self.fail("the job has a cron_schedule. Use `aurora cron schedule` or the playbook aurora.cluster.jobs")
+            self.fail(f"cannot tell whether the job differs, because `aurora job diff` names no instances: {diff}")
+        return any(verb != "not change" for verb in verbs)
+
+    def list_updates(self) -> dict[str, str]:
+        """The status of each update of the job, by its id."""
+        out = self.aurora("update", "list", "--write-json", self.key)[1]
+        return {update["id"]: update["status"] for update in json.loads(out)}
 
     def update(self) -> str | None:
         """Start an update and wait for its end. Its id, or None where there was nothing to do after all."""
-        found = UPDATE.search(self.with_file("update", "start")[1])
-        if not found or not self.module.params["wait"]:
-            return found and found.group(1)
-        status, self.updating = "ROLLING_FORWARD", True
+        before = self.list_updates()
+        self.with_file("update", "start")
         if long := LONG_WATCH.search(self.complaint):
             self.end += int(long[1]) * int(long[2])
+        self.updating, updates = True, self.list_updates()
+        name = next((name for name in updates if name not in before), None)
+        if not name or not self.module.params["wait"]:
+            self.updating = False
+            return name
         if limit := self.module.params["pending_timeout"]:
             self.end += limit
-            self.aurora("update", "wait", self.key, found.group(1), f"--pending-timeout={limit}", accept=(0, *BAD_ENDS))
+            self.aurora("update", "wait", self.key, name, f"--pending-timeout={limit}", accept=(0, *BAD_ENDS))
+        status = updates[name]
         while status.startswith("ROLL") and not status.startswith("ROLLED"):
             time.sleep(1)
-            out = self.aurora("update", "list", "--write-json", self.key)[1]
-            status = next((u["status"] for u in json.loads(out) if u["id"] == found.group(1)), "gone")
+            status = self.list_updates().get(name, "gone")
         self.updating = False
         if status != "ROLLED_FORWARD":
-            self.aurora("update", "wait", self.key, found.group(1), accept=tuple(range(LATE)))  # it prints the cause
-            details = f"For details, run: aurora update info {self.key} {found.group(1)}"
-            self.fail(f"update {found.group(1)} ended with status {status}. {details}\n{self.complaint}".strip())
-        return found.group(1)
+            self.aurora("update", "wait", self.key, name, accept=tuple(range(LATE)))  # it prints the cause
+            details = f"For details, run: aurora update info {self.key} {name}"
+            self.fail(f"update {name} ended with status {status}. {details}\n{self.complaint}".strip())
+        return name
 
     def restart(self, active: list[dict]) -> None:
         if (watch := self.module.params["watch_secs"]) is None:
@@ -340,22 +362,31 @@ class Job:
         if STOPPED in self.complaint:
             self.fail(f"the restart stopped: {self.complaint}")
 
-    def wait(self) -> None:
-        """Until every task runs, or has finished."""
+    def wait(self, is_new: bool) -> None:
+        """Until the job has started, or finished. Unless it is new, the time that its tasks have already run counts."""
+        found, since = self.fetch(), {}
+        for task in found if not is_new else ():
+            if began := starts.list_times(task, "RUNNING"):
+                since[task["assignedTask"]["taskId"]] = min(began[0], time.time())
         while True:
-            active, ended = self.tasks()
-            going = {task["instance"] for task in active}
-            bad = [task for task in ended if task["instance"] not in going and task["status"] != "FINISHED"]
+            found = [task for task in found if not (is_new and task["assignedTask"]["taskId"] in self.known)]
+            active, ended = self.split(found)
+            verdict = starts.judge_start(found, since, time.time(), self.must_finish)
+            bad = [task for task in map(describe, verdict.failed) if task["id"] not in self.earlier]
             if active:  # instances may be ended on purpose, and those of a service end in no other way
                 bad = [task for task in bad if task["status"] == "FAILED" and not task["service"]]
             if bad or not (active or ended):
                 self.fail(f"the job is not running: {summary(bad)}")
-            if all(task["status"] == "RUNNING" and (task["service"] or not self.must_finish) for task in active):
+            # The cause of earlier crashes may be gone.
+            if looping := [task for task in map(describe, verdict.looping) if task["id"] not in self.known]:
+                self.fail(f"the job keeps crashing: {summary(looping)}")
+            if not verdict.waiting:
                 return
-            starting = {task["instance"] for task in active if task["status"] != "RUNNING"}
+            starting = {task["assignedTask"]["instanceId"] for task in verdict.waiting}
             crashed = [task for task in ended if task["instance"] in starting and task["status"] == "FAILED"]
             self.waits_for = summary(active) + (f". The task before: {summary(crashed)}" if crashed else "")
             time.sleep(1)
+            found = self.fetch()
 
 
 def written(module: AnsibleModule) -> str | None:
@@ -415,7 +446,9 @@ def main() -> None:
         module.exit_json(changed=state != "absent", tasks=[])
     job = Job(module, client)
     job.file = written(module)
-    active, ended = job.tasks()
+    found = job.fetch()
+    active, ended = job.split(found)
+    job.known = {task["assignedTask"]["taskId"] for task in found if task["status"] in starts.ENDED}
     launched = min((task["began"] for task in active), default=math.inf)
     job.earlier = {task["id"] for task in ended if task["ended"] < launched}
     result: dict = {"changed": False}
@@ -428,9 +461,7 @@ def main() -> None:
     else:
         if job.file:
             code, text = job.with_file("job", "diff", accept=(0, NETWORK) if check_mode else (0,))
-            if CRON in text.splitlines():
-                job.fail("the job has a cron_schedule. Use `aurora cron schedule` or the playbook aurora.cluster.jobs")
-            result["differs"] = bool(CHANGE.search(text)) or code == NETWORK
+            result["differs"] = code == NETWORK or job.has_changes(text)
         elif not active:
             job.fail("the job has no active tasks; set file or content to launch it")
         update, restart = (state == name and bool(active) for name in ("updated", "restarted"))
@@ -451,8 +482,8 @@ def main() -> None:
             # This changes nothing, but fails while the version of a failed update keeps crashing.
             job.with_file("update", "start", "--wait")
         if module.params["wait"] and not check_mode:
-            job.wait()
-    active, ended = job.tasks()
+            job.wait(is_new=not active)
+    active, ended = job.split(job.fetch())
     shown = active or ([] if check_mode or state == "absent" else ended)
     module.exit_json(
         tasks=[{name: value for name, value in task.items() if name not in INTERNAL} for task in shown], **result

@@ -101,6 +101,12 @@ def aurora():
     return SimpleNamespace(**modules, store=store, zookeeper=zookeeper, acl=make_acl)
 
 
+@pytest.fixture(autouse=True)
+def steady_at_once(monkeypatch):
+    """A client in the tests' own process does not watch a new task for seconds."""
+    monkeypatch.setattr("aurora.client._starts.STEADY", 0)
+
+
 @pytest.fixture
 def server(aurora, tmp_path):
     """A scheduler without ZooKeeper and Mesos, and its HTTP."""

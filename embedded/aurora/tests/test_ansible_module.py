@@ -19,6 +19,7 @@ RUN = """
 import json, sys
 from ansible.module_utils.testing import patch_module_args
 from ansible_collections.aurora.cluster.plugins.modules import aurora_job
+aurora_job.starts.STEADY = 0
 with patch_module_args(json.loads(sys.argv[1])):
     aurora_job.main()
 """

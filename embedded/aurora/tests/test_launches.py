@@ -65,6 +65,21 @@ def test_service_that_runs_only_for_moments_is_not_running(run, world, monkeypat
     assert create(run, KEY, "RUNNING")[0] == 4
 
 
+def test_service_that_dies_seconds_after_each_start_is_not_running(run, world, monkeypatch):
+    seconds = itertools.count()
+    monkeypatch.setattr("aurora.client._starts.STEADY", 5)
+    monkeypatch.setattr(launches, "time", SimpleNamespace(monotonic=seconds.__next__))
+    turns = itertools.count(1)
+
+    def turn(_seconds):
+        if next(turns) % 4 == 0:
+            report(world.scheduler, "TASK_FAILED", "RUNNING")
+        world.turn()
+
+    monkeypatch.setattr(time, "sleep", turn)
+    assert create(run, KEY, "RUNNING")[0] == 4
+
+
 def test_service_may_crash_once(run, world, monkeypatch):
     monkeypatch.setattr(launches, "time", SimpleNamespace(monotonic=itertools.count().__next__))
     fates = iter(["TASK_FAILED"])

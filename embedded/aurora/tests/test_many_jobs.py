@@ -26,7 +26,7 @@ def service(name, **more):
 def many(run, config, tmp_path, monkeypatch):  # noqa: F811
     from aurora.client.deploy import apply, files, one_file, plan
 
-    monkeypatch.setattr(apply, "STEADY", 0)
+    monkeypatch.setattr(apply.starts, "AFTER_CRASH", 0)
 
     class Many:
         """The texts of job files by their names, and the three programs."""

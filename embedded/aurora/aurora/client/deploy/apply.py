@@ -14,6 +14,7 @@ from typing import Any
 from ...common.reasons import summarize_reason, word_update_failure
 from ...common.states import TERMINAL
 from ...protocol.replies import is_ok, refusal, words
+from .. import _starts as starts
 from ..client import Api
 from ..commands import stalls
 from ..commands.command import ACTIVE, BRIEF, instance_of, last_event, spans
@@ -30,7 +31,6 @@ WAITING, GOING, DONE, FAILED, LEFT_OUT = "waiting", "going", "done", "failed", "
 ORDER = {AWAIT: 1, "create": 1, "update": 2, "remove": 4}
 RAISE_QUOTA, GROW, LOWER_QUOTA = 0, 3, 5
 AWAY = (NETWORK, TIMEOUT)  # what a command ends with when nobody leads
-STEADY = 5  # seconds that new tasks must have run: some fail as soon as they have begun
 PAUSE = 1
 Plain = dict[str, Any]
 
@@ -208,7 +208,10 @@ class Carrier:
             else:
                 count = (step.get("request") or step["description"])["instanceCount"]
                 mine = {i: task for i, task in mine.items() if i < count}
-                (self.watch_update if name in updates else self.watch_new)(name, mine)
+                if name in updates:
+                    self.watch_update(name, mine)
+                else:
+                    self.watch_new(name, mine, [task for task in tasks if instance_of(task) < count])
             self.expire(name, mine)
             at = self.progress[name]
             failed = at["status"] == FAILED and step["state"] != "remove"
@@ -242,34 +245,28 @@ class Carrier:
                 self.mark(name, FAILED, "failed after it had started")
                 self.add_failure(name, failure)
 
-    def watch_new(self, name: str, tasks: dict[int, Plain]) -> None:
-        """A new job is done when all its tasks have run for a moment, or have finished."""
-        ended = {i: task for i, task in tasks.items() if task["status"] in TERMINAL and task["status"] != "FINISHED"}
-        settled = {i for i, task in tasks.items() if task["status"] in ("RUNNING", "FINISHED")}
-        ids = sorted(tasks[i]["assignedTask"]["taskId"] for i in settled)
-        at = self.progress[name]
-        if ids != at.get("ids"):
-            at.update(ids=ids, steady=time.time())
-        count = self.steps[name]["description"]["instanceCount"]
-        must_finish = self.steps[name].get("must_finish")
-        needs_all = must_finish or self.steps[name]["kind"] == "service"
-        missing = not tasks or (needs_all and len(tasks) < count)  # killed while pending
-        if missing or (ended and len(ended) + len(settled) == len(tasks)):
-            failed = sum(task["status"] != "KILLED" for task in ended.values())
-            self.mark(
-                name,
-                FAILED,
-                f"{failed} of {count} instances failed" if failed else "the job was killed by someone else",
-            )
-        elif len(settled) == len(tasks):
-            finished = all(task["status"] == "FINISHED" for task in tasks.values())
-            if must_finish and not finished:
-                over = sum(task["status"] == "FINISHED" for task in tasks.values())
-                self.mark(name, GOING, f"running, {over} of {count} tasks finished", count + over)
-            elif finished or time.time() - at["steady"] >= STEADY:
-                self.mark(name, DONE, "finished" if finished else f"running, {len(tasks)} of {len(tasks)}")
-        else:
-            self.mark(name, GOING, f"{len(settled)} of {len(tasks)} tasks running", len(settled))
+    def watch_new(self, name: str, latest: dict[int, Plain], tasks: list[Plain]) -> None:
+        """Watch a job that was created. One that keeps crashing may wait for another job, so it gets the whole time limit."""
+        step, since = self.steps[name], self.progress[name].setdefault("running", {})
+        count, must_finish = step["description"]["instanceCount"], step.get("must_finish", False)
+        verdict = starts.judge_start(tasks, since, time.time(), must_finish)
+        starting = sum(task["status"] != "RUNNING" for task in verdict.waiting)
+        finished = sum(task["status"] == "FINISHED" for task in latest.values())
+        missing = {*range(count)} - {*latest} if must_finish or step["kind"] == "service" else set()
+        if not latest or missing or (verdict.failed and not starting):
+            why = "the job was killed by someone else"  # a task that is killed while it waits leaves no trace
+            if failed := sum(task["status"] != "KILLED" for task in verdict.failed):
+                why = f"{failed} of {count} instances failed"
+            elif latest and missing and must_finish:
+                why = f"instances {spans(missing)} have no result: they were killed, or the scheduler has pruned them"
+            self.mark(name, FAILED, why)
+        elif starting:
+            settled = len(latest) - starting - len(verdict.failed)
+            self.mark(name, GOING, f"{settled} of {len(latest)} tasks running", settled)
+        elif not verdict.waiting:
+            self.mark(name, DONE, "finished" if finished == len(latest) else f"running, {len(latest)} of {len(latest)}")
+        elif must_finish:
+            self.mark(name, GOING, f"running, {finished} of {count} tasks finished", count + finished)
 
     def watch_update(self, name: str, tasks: dict[int, Plain]) -> None:
         key = self.progress[name]["update"]
@@ -349,7 +346,7 @@ class Carrier:
             mine = {i: task for i, task in latest.items() if i < job["count"]}
             if len(mine) < (job["count"] if job["kind"] == "service" else 1):
                 return f"{key} has {len(mine)} of {job['count']} instances"
-            if why := health.describe_job(mine, known, time.time(), STEADY):
+            if why := health.describe_job(mine, known, time.time(), starts.STEADY):
                 return f"{key} is not healthy: {why}"
         return ""
 
