@@ -36,10 +36,16 @@
       when: not ansible_check_mode
 
     # Such backups would push the good ones out of backup_keep.
+    - name: Check the leaders' files
+      aurora.cluster.cluster_backup:
+        step: check
+      register: __got_damage
+      run_once: true
+
     - name: Check that the leaders' files are not damaged
       ansible.builtin.include_tasks: plays/tasks/refuse.yml
       vars:
-        _run_refusals: "{{ groups | aurora.cluster.backup_sources(hostvars) | aurora.cluster._damaged_sources(hostvars) }}"
+        _run_refusals: "{{ __got_damage.refusals }}"
       when: _run_refusals | length > 0
 
 - name: Back up the cluster

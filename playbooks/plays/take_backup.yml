@@ -8,34 +8,27 @@
   any_errors_fatal: true
   become: true
   vars:
-    __name: "{{ groups | aurora.cluster.cluster_name(hostvars) }}"
-    # Modules would read a relative path from the playbook's directory.
-    __directory: "{{ 'backup_directory' | aurora.cluster._read | expanduser | realpath }}"
-    __part: "{{ __aurora_cluster_backup }}.part"
-    __sources: "{{ groups | aurora.cluster.backup_sources(hostvars) }}"
-    __leaderless: "{{ __sources | dict2items | rejectattr('value') | map(attribute='key') }}"
+    __part: "{{ __backup.path }}.part"
+    __sources: "{{ __backup.sources }}"
   tasks:
-    - name: Generate the backup name
+    - name: Plan the backup
+      aurora.cluster.cluster_backup:
+        step: plan
+        directory: "{{ 'backup_directory' | aurora.cluster._read }}"
+        keep: "{{ 'backup_keep' | aurora.cluster._read }}"
+      register: __backup
+      run_once: true
+
+    - name: Read the longest pause
       ansible.builtin.set_fact:
-        __aurora_cluster_backup: "{{ __directory }}/{{ __name }}-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}"
-        __aurora_cluster_keep: "{{ 'backup_keep' | aurora.cluster._read }}"
         __aurora_cluster_longest_pause: "{{ 'backup_pause_timeout' | aurora.cluster._read }}"
       run_once: true
 
-    - name: Validate backup_keep
+    - name: Refuse a backup that cannot be taken
       ansible.builtin.include_tasks: tasks/refuse.yml
       vars:
-        _run_refusals: ["Invalid backup_keep ({{ __aurora_cluster_keep }}). Set it to the number of backups to keep (1 or more)."]
-      when: __aurora_cluster_keep is not none and __aurora_cluster_keep < 1
-
-    - name: Check that every ensemble has a leader
-      ansible.builtin.include_tasks: tasks/refuse.yml
-      vars:
-        _run_refusals:
-          - >-
-            {{ __leaderless | join(', ') }}: no unique leader found, and only the leader is guaranteed to have the complete state.
-            {{ (hostvars | aurora.cluster._describe_faults(groups)) or 'Start the members with aurora.cluster.site first.' }}
-      when: __leaderless | length > 0
+        _run_refusals: "{{ __backup.refusals }}"
+      when: _run_refusals | length > 0
 
     # Its mode is for the backup alone: others may use the directory above it, or one that is made on the way there.
     - name: Create the backup directory
@@ -44,7 +37,7 @@
         state: directory
         mode: "{{ item.mode | default(omit) }}"
       loop:
-        - path: "{{ __directory }}"
+        - path: "{{ __part | dirname }}"
         - {path: "{{ __part }}", mode: "0700"}
       loop_control: {label: "{{ item.path }}"}
       register: __place
@@ -98,37 +91,19 @@
           loop: "{{ __sources | dict2items | selectattr('value', 'equalto', inventory_hostname) | map(attribute='key') }}"
           loop_control: {loop_var: __component}
 
-        - name: Find the backup files # fileglob would take a bracket in the directory's name for a pattern
-          ansible.builtin.find:
-            paths: "{{ __part }}"
-            patterns: "*.tar.gz"
-          register: __written
-          delegate_to: localhost
-          vars: *controller
-          become: false
-          run_once: true
-
-        - name: Compute the file checksums
-          ansible.builtin.stat:
-            path: "{{ item }}"
-            checksum_algorithm: sha256
-          loop: "{{ __written.files | map(attribute='path') | sort }}"
-          loop_control: {label: "{{ item | basename }}"}
-          register: __got_files
-          delegate_to: localhost
-          vars: *controller
-          become: false
+        - name: Describe the backup
+          aurora.cluster.cluster_backup:
+            step: manifest
+            directory: "{{ __part }}"
+          register: __described
           run_once: true
 
         - name: Write the manifest
           ansible.builtin.copy:
             dest: "{{ __part }}/manifest.json"
-            content: "{{ __sources | aurora.cluster.backup_manifest(hostvars, __got_files.results, __name, __now) | combine(__jobs) | to_nice_json }}\n"
+            content: "{{ __described.manifest | to_nice_json }}\n"
             mode: "0600"
-          vars:
-            <<: *controller
-            __jobs: "{{ {'jobs': __got_saved_jobs.job_keys} if 'job_keys' in __got_saved_jobs else {} }}"
-            __now: "{{ now(utc=true, fmt='%Y-%m-%dT%H:%M:%SZ') }}"
+          vars: *controller
           delegate_to: localhost
           become: false
           run_once: true
@@ -138,8 +113,8 @@
         - name: Rename the finished backup
           ansible.builtin.shell:
             cmd: >-
-              sync -f {{ __part | quote }} && mv --no-target-directory {{ __part | quote }} {{ __aurora_cluster_backup | quote }}
-              && sync -f {{ __aurora_cluster_backup | quote }}
+              sync -f {{ __part | quote }} && mv --no-target-directory {{ __part | quote }} {{ __backup.path | quote }}
+              && sync -f {{ __backup.path | quote }}
           changed_when: true
           delegate_to: localhost
           vars: *controller
@@ -159,7 +134,7 @@
       ansible.builtin.file:
         path: "{{ item }}"
         state: absent
-      loop: "{{ (__directory | aurora.cluster.cluster_backups(__name))[:-__aurora_cluster_keep] if __aurora_cluster_keep else [] }}"
+      loop: "{{ __backup.outdated }}"
       delegate_to: localhost
       vars: *controller
       become: false
@@ -167,5 +142,5 @@
 
     - name: Show the backup path
       ansible.builtin.debug:
-        msg: "{{ ansible_check_mode | ternary('Would write', 'Wrote') }} {{ __aurora_cluster_backup }}"
+        msg: "{{ ansible_check_mode | ternary('Would write', 'Wrote') }} {{ __backup.path }}"
       run_once: true

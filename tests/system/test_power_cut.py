@@ -101,7 +101,7 @@ def test_a_backup_survives_and_an_emptied_backup_is_named(disk, tmp_path, capsys
     for name in ("manifest.json", "zookeeper-0.tar.gz"):
         (part / name).write_text("content")
     tasks = take_tasks("playbooks/plays/take_backup.yml", "Rename the finished backup")
-    play(tmp_path, tasks, {"__part": str(part), "__aurora_cluster_backup": str(backup)})
+    play(tmp_path, tasks, {"__part": str(part), "__backup": {"path": str(backup)}})
     assert disk.list_lost() == []
     assert cluster_backups(str(disk.path), "example") == [str(backup)]
     (backup / "zookeeper-0.tar.gz").write_text("")

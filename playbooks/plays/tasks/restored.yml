@@ -1,5 +1,5 @@
 ---
-# Waits until the jobs' tasks run and no others, and reports the restored state. `_run_saved` is the backup's manifest, or has the survivors as `sources`.
+# Waits until the jobs' tasks run and no others, and reports the restored state.
 # `_run_record` is the file that says that the restore has not finished.
 - name: Wait until Aurora has replaced lost tasks and all tasks are running
   aurora.cluster.aurora_reconciliation:
@@ -37,29 +37,19 @@
   failed_when: false # the restore is done, and this only counts
   run_once: true
 
+- name: Judge the result
+  aurora.cluster.cluster_restore:
+    step: report
+  register: __report
+  run_once: true
+
 - name: Report what was restored
   aurora.cluster.show:
-    lines: "{{ _run_saved | aurora.cluster._restored(__got_there.members, __summary, __got_tasks, __aurora_cluster_running | default([])) }}"
-  vars:
-    __summary: "{{ __got_jobs.results | map(attribute='json', default={}) | first | default({}) }}"
+    lines: "{{ __report.summary }}"
   run_once: true
 
-- name: Fail unless all stray tasks have ended
+- name: Fail if stray tasks are left, or no task runs
   ansible.builtin.fail:
-    msg: >-
-      The state was restored, but {{ __strays if 'strays' in __got_tasks else 'its tasks could not be checked: ' ~ __got_tasks.msg | default('') }}.
-      An instance may run twice. When aurora.cluster.status shows no fault, run
-      aurora-admin reconcile_tasks --type=implicit {{ groups | aurora.cluster.cluster_name(hostvars) }}.
-  vars:
-    __strays: "these tasks still run although Aurora does not know them: {{ __got_tasks.strays | join(', ') }}"
+    msg: "{{ __report.failure }}"
   run_once: true
-  when: __got_tasks.strays | default([]) | length > 0 or ('tasks' not in __got_tasks and __got_tasks is not skipped)
-
-- name: Fail if no tasks are running
-  ansible.builtin.fail:
-    msg: >-
-      The state was restored, but after {{ __got_tasks.waited | int }} s none of the cluster's {{ __got_tasks.tasks }} tasks is running. See the report
-      above for details. Check that the agents are registered and have free capacity (aurora.cluster.status). Aurora will start the tasks as soon as it can;
-      you do not need to run the restore again.
-  run_once: true
-  when: __got_tasks.tasks | default(0) > 0 and __got_tasks.waiting | length == __got_tasks.tasks
+  when: __report.failure | length > 0

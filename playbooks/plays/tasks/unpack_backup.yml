@@ -8,7 +8,7 @@
         name: aurora.cluster._common
         tasks_from: state/unpack
       vars:
-        _common_saved_in: "{{ __aurora_cluster_saved_in }}"
+        _common_saved_in: "{{ __aurora_cluster_source.path }}"
         _common_checks_room: true
       loop: &own "{{ _run_restored | select('in', group_names) }}"
       loop_control: {loop_var: _common_component}

@@ -4,7 +4,9 @@
 
 from __future__ import annotations
 
+import contextlib
 import glob
+import hashlib
 import json
 import os
 import re
@@ -56,7 +58,7 @@ def backup_sources(groups: Mapping[str, list[str]], hostvars: Mapping) -> dict[s
 
 
 def list_damaged_sources(sources: Mapping[str, str], hostvars: Mapping) -> list[str]:
-    """The filter _damaged_sources: return a refusal for each source whose files no restore could use, or may lack data."""
+    """Return a refusal for each source whose files no restore could use, or may lack data."""
     refusals = [
         f"{problem}. A backup could have the wrong data. aurora.cluster.status prints the remedy."
         for problem in list_divergences(hostvars)
@@ -147,13 +149,17 @@ def _too_old_or_new(component: str, saved: Mapping, seen: Mapping) -> str:
     return unreadable(component, {"state": True, "wanted": {"programs": programs}, **before})
 
 
-def _checksums(files: list[dict]) -> dict[str, str]:
-    """Return file name -> SHA-256 from the results of ansible.builtin.stat, with "" for a missing file."""
-    return {os.path.basename(file["item"]): file["stat"].get("checksum", "") for file in files}
+def compute_checksums(directory: str, names: Iterable[str]) -> dict[str, str]:
+    """Return file name -> SHA-256, without the files that cannot be read."""
+    checksums = {}
+    for name in names:
+        with contextlib.suppress(OSError), open(os.path.join(directory, name), "rb") as stream:
+            checksums[name] = hashlib.file_digest(stream, "sha256").hexdigest()
+    return checksums
 
 
-def backup_manifest(sources: Mapping[str, str], hostvars: Mapping, files: list[dict], cluster: str, made: str) -> dict:
-    """Return the manifest of a backup. files: results of ansible.builtin.stat."""
+def backup_manifest(sources: Mapping[str, str], hostvars: Mapping, files: dict, cluster: str, made: str) -> dict:
+    """Return the manifest of a backup. files: name -> checksum."""
     components = {}
     for component, host in sources.items():
         seen = _seen(hostvars, host, component)
@@ -165,7 +171,7 @@ def backup_manifest(sources: Mapping[str, str], hostvars: Mapping, files: list[d
             "kind": seen.get("kind", ""),
             "security": seen["settings"].get("security", ""),
         }
-    return {"cluster": str(cluster), "made": made, "components": components, "files": _checksums(files)}
+    return {"cluster": str(cluster), "made": made, "components": components, "files": files}
 
 
 def backup_components(chosen: list[str], groups: Mapping[str, list[str]], hostvars: Mapping) -> list[str]:
@@ -184,7 +190,7 @@ def backup_components(chosen: list[str], groups: Mapping[str, list[str]], hostva
 
 def backup_problems(
     manifest: Mapping,
-    files: list[dict],
+    files: Mapping[str, str],
     groups: Mapping[str, list[str]],
     hostvars: Mapping,
     cluster: str,
@@ -193,15 +199,15 @@ def backup_problems(
     """Return the reasons why a cluster must not be restored from a backup, one message each. restored: the ensembles to restore."""
     if manifest["cluster"] != str(cluster):
         return [f"The backup belongs to cluster {manifest['cluster']}, not {cluster} (aurora_cluster_name)."]
-    found, there = [], _checksums(files)
+    found = []
     needed = [
         f"{component}-{index}.tar.gz"
         for component in restored
         for index in range(manifest["components"].get(component, {"directories": 0})["directories"])
     ]
     for name, checksum in {**dict.fromkeys(needed, "unknown"), **manifest["files"]}.items():
-        if there.get(name, "") != checksum:
-            found.append(f"{name} is {'corrupt' if there.get(name) else 'missing'}. Use a different backup.")
+        if files.get(name, "") != checksum:
+            found.append(f"{name} is {'corrupt' if files.get(name) else 'missing'}. Use a different backup.")
     for component in restored:
         if component not in manifest["components"]:
             found.append(f"The backup contains no {component} data. Remove {component} from restore_components.")

@@ -9,7 +9,7 @@ from typing import Any
 
 
 def list_running(hostvars: Mapping[str, Any], hosts: list[str], at_master: list[dict[str, str]]) -> list[str]:
-    """The filter _running_tasks: return the names of the running tasks. Only a master knows those without checkpoints."""
+    """Return the names of the running tasks. Only a master knows those without checkpoints."""
     on_agents = [name for host in hosts for name in hostvars[host]["__got_running"].get("tasks", [])]
     return sorted({*on_agents, *(task["name"] for task in at_master)})
 
@@ -22,7 +22,7 @@ def list_missing_jobs(running: Iterable[str], jobs: list[str]) -> list[str]:
 def describe_running(
     running: list[str], manifest: Mapping[str, Any], restored: list[str], lost: Collection[str] = ()
 ) -> str:
-    """The filter _describe_running: return what the restore of a backup does to the running jobs; "" if it needs no consent.
+    """Return what the restore of a backup does to the running jobs; "" if it needs no consent.
 
     lost: the ensembles that have lost their majority.
     """
@@ -42,9 +42,50 @@ def describe_running(
 
 
 def describe_sources(sources: Mapping[str, str]) -> str:
-    """The filter _describe_sources: return whose state a restore from survivors uses."""
+    """Return whose state a restore from survivors uses."""
     copies = ", ".join(f"{component} from {host}" for component, host in sources.items())
     return f"the state of {copies}" if sources else "the members' own state"
+
+
+def describe_loss(manifest: Mapping[str, Any], restored: list[str], recovery: Mapping[str, Any]) -> str:
+    """Return what the operator confirms."""
+    if recovery["only_finishes"]:
+        return (
+            "All ensembles serve, so no state would be replaced. "
+            "This run would finish an earlier restore, and end the tasks that Aurora does not know."
+        )
+    aside = "The replaced state would be moved aside on the machines."
+    if manifest:
+        return (
+            f"The state of {' and '.join(restored)} would be replaced with the backup from {manifest['made']}. {aside}"
+        )
+    return (
+        f"All ensembles and agents would stop, and start again with {describe_sources(recovery['sources'])}. "
+        "A survivor can lag: jobs and changes that it has missed would be lost. "
+        f"Machines that were replaced or are gone must never start again. {aside}"
+    )
+
+
+def describe_failure(reconciled: Mapping[str, Any], cluster: str) -> str:
+    """Return why a restore ends with an error, or "". reconciled: the result of aurora_reconciliation."""
+    if reconciled.get("skipped"):
+        return ""
+    if "tasks" not in reconciled:
+        problem = f"its tasks could not be checked: {reconciled.get('msg', '')}"
+    elif reconciled["strays"]:
+        problem = f"these tasks still run although Aurora does not know them: {', '.join(reconciled['strays'])}"
+    elif 0 < reconciled["tasks"] == len(reconciled["waiting"]):
+        return (
+            f"The state was restored, but after {int(reconciled['waited'])} s none of the cluster's {reconciled['tasks']} tasks is running. "
+            "See the report above for details. Check that the agents are registered and have free capacity (aurora.cluster.status). "
+            "Aurora will start the tasks as soon as it can; you do not need to run the restore again."
+        )
+    else:
+        return ""
+    return (
+        f"The state was restored, but {problem}. An instance may run twice. "
+        f"When aurora.cluster.status shows no fault, run aurora-admin reconcile_tasks --type=implicit {cluster}."
+    )
 
 
 def remove_hosts(groups: Mapping[str, list[str]], gone: list[str]) -> dict[str, list[str]]:

@@ -20,6 +20,7 @@ pytestmark = pytest.mark.ansible
 ROOT = Path(__file__).parents[3]
 KEYS = [{"role": "www-data", "environment": "prod", "name": name} for name in "abcd"]
 JOBS = {"result": {"getJobsResult": {"configs": [{"key": key} for key in KEYS]}}}
+RESTORE = {"__aurora_cluster_source": {"manifest": {"made": "noon"}}, "__aurora_cluster_restore": {"running": []}}
 
 
 class ZooKeeper(socketserver.BaseRequestHandler):
@@ -68,11 +69,8 @@ def test_a_restore_ends_with_what_there_is(tmp_path, ports):
     (tmp_path / "inventory.json").write_text(json.dumps({"aurora_cluster": {"children": groups}}))
     (record := tmp_path / "aurora-cluster-unfinished").touch()
     tasks = {"ansible.builtin.include_tasks": str(ROOT / "playbooks/plays/tasks/restored.yml")}
-    play = {
-        "hosts": "aurora_cluster",
-        "gather_facts": False,
-        "tasks": [{**tasks, "vars": {"_run_saved": {"made": "noon"}, "_run_record": str(record)}}],
-    }
+    play = {"hosts": "aurora_cluster", "gather_facts": False, "vars": RESTORE}
+    play["tasks"] = [{**tasks, "vars": {"_run_record": str(record)}}]
     (tmp_path / "play.yml").write_text(json.dumps([play]))
     result = run_ansible(
         ["ansible-playbook", "-i", tmp_path / "inventory.json", tmp_path / "play.yml"],
@@ -88,9 +86,10 @@ def test_a_restore_ends_with_what_there_is(tmp_path, ports):
 def test_a_restore_after_which_no_task_runs_is_a_failure(tmp_path, waiting, status):
     """On new machines it ended well, and nobody ran."""
     tasks = yaml.safe_load((ROOT / "playbooks/plays/tasks/restored.yml").read_text())
-    given = {"__got_tasks": {"tasks": 2, "waiting": waiting, "waited": 660.2}}
+    given = {"__got_tasks": {"tasks": 2, "waiting": waiting, "strays": [], "waited": 660.2}}
+    given |= {"__got_jobs": {}, "__got_there": {"members": {}}, **RESTORE}
     play = {"hosts": "localhost", "gather_facts": False, "vars": given}
-    play["tasks"] = [task for task in tasks if "ansible.builtin.fail" in task]
+    play["tasks"] = [task for task in tasks if task.keys() & {"aurora.cluster.cluster_restore", "ansible.builtin.fail"}]
     (tmp_path / "play.yml").write_text(json.dumps([play]))
     done = run_ansible(["ansible-playbook", tmp_path / "play.yml"], cwd=ROOT)
     assert done.returncode == status, done.stdout

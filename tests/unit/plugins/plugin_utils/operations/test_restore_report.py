@@ -31,3 +31,10 @@ def test_a_lost_registry_is_no_consent_to_older_jobs():
     assert needs_consent(["mesos_master", "aurora_scheduler"], "mesos_master")
     assert not needs_consent(["mesos_master"], "mesos_master")
     assert not needs_consent(["zookeeper", "aurora_scheduler"], "aurora_scheduler")
+
+
+def test_stray_or_unchecked_tasks_fail_the_restore():
+    assert "does not know them: a, b. An" in restore.describe_failure({"tasks": 0, "strays": ["a", "b"]}, "blue")
+    assert "could not be checked: no leader. An" in restore.describe_failure({"msg": "no leader"}, "blue")
+    assert restore.describe_failure({"skipped": True}, "blue") == ""
+    assert restore.describe_failure({"tasks": 0, "strays": [], "waiting": []}, "blue") == ""
