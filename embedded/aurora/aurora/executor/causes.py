@@ -9,6 +9,7 @@ import socket
 from pathlib import Path
 
 from . import limits
+from .plan import Plan
 
 
 def describe_exit(code: int) -> str:
@@ -17,6 +18,10 @@ def describe_exit(code: int) -> str:
     if code < 0:
         return f"signal {names.get(-code, -code)}"
     return f"exit code {code}, probably {names[code - 128]}" if code - 128 in names else f"exit code {code}"
+
+
+def list_failures(plan: Plan) -> str:
+    return ", ".join(f"{name} ({describe_exit(plan.codes[name])})" for name in sorted(plan.failed))
 
 
 def taken(port: int) -> bool:
