@@ -19,7 +19,7 @@ Plain = dict[str, Any]
 MARK = "aurora-job-run"  # the key of the metadata by which a copy is known
 UNPACK = re.compile(rf"{COMMAND} .*|{PACKED.pattern}", re.DOTALL)
 PORT = re.compile(r"\{\{thermos\.ports\[([^{}]+)\]\}\}")
-# The executor starts a process again if a signal has ended it. The command must not run twice.
+# An executor before 3.0.0 starts a process again if a signal has ended it. The command must not run twice.
 ONCE = f"[ ! -e .{PROCESS} ] && : >.{PROCESS} || exit 1; "
 
 

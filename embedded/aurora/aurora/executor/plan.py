@@ -57,13 +57,19 @@ class Plan:
             return False
         return self.early_crashes[name] == self.runs[name] >= max(FIRST_RUNS, process.max_failures)
 
+    def is_failure(self, name: str, code: int) -> bool:
+        """A negative code is a signal. It counts only in a job that ends, where another run would repeat the work."""
+        process = self.processes[name]
+        survives_signals = self.is_service or process.daemon or process.ephemeral or process.final
+        return code > 0 or (code < 0 and not survives_signals)
+
     def end(self, name: str, code: int, now: float) -> None:
-        """Note the end of a run. A negative code is the signal that ended it, which is no failure by itself."""
+        """Note the end of a run."""
         process = self.processes[name]
         self.running.remove(name)
         self.runs[name] += 1
         self.codes[name] = code
-        self.failures[name] += code > 0
+        self.failures[name] += self.is_failure(name, code)
         self.early_crashes[name] += -code in CRASHES and now - self.started[name] < EARLY
         self.again[name] = now + process.min_duration
         if code == 0 and not process.daemon:
@@ -71,7 +77,7 @@ class Plan:
         # RUNS holds for an ephemeral process too, so that a new task runs it again.
         elif self.runs[name] >= RUNS or self.has_only_crashed(name):
             self.failed.add(name)
-        elif code > 0 and 0 < process.max_failures <= self.failures[name]:
+        elif self.is_failure(name, code) and 0 < process.max_failures <= self.failures[name]:
             (self.done if process.ephemeral else self.failed).add(name)
 
     def fail(self, name: str) -> None:
