@@ -20,7 +20,7 @@ from ..observers import Observer
 from . import failures
 from .command import ACTIVE, BRIEF, Command, Task, created, has_been, id_of, instance_of
 from .jobs import KILL_LIMIT, gone
-from .standard_input import InputWatch, refuse_unread_file
+from .standard_input import REMEDY, InputWatch, refuse_data
 
 PAUSE = 0.5  # seconds between two requests for news
 PENDING_LIMIT = 120  # seconds
@@ -186,6 +186,8 @@ class Run:
             if not output or output.has_gap or "return_code" not in output.run:
                 remedy = "Check that the job has enough disk, and that the agent's disk is not full"
                 raise Exit(FAILED, f"The command succeeded, but its output is incomplete. {remedy}")
+            if self.input.has_warned:  # too late to refuse, and a kill could leave half of the work done
+                raise Exit(FAILED, f"The command succeeded, but without the data on standard input. {REMEDY}")
         elif not code:
             raise Exit(FAILED, "\n".join(["The copy failed.", *failures.explain(self.command, [task])]))
         elif not reason.startswith(f"Failed processes: {PROCESS} "):  # such as the memory
@@ -195,8 +197,8 @@ class Run:
 
 def run(command: Command) -> None:
     words = read_words(command)
-    refuse_unread_file()
     description = describe_copy(find_config(command), words, command.options.kept)
+    refuse_data()  # after the questions to the scheduler, so that the writer of a pipe has had some time
     command.job = description["key"]
     command.name = "/".join([command.cluster, *(command.job[part] for part in KEY)])
     if not sys.stderr:  # the shell has closed it, and print would take stdout in its place
