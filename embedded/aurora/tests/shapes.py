@@ -52,8 +52,10 @@ mark("saved")
 READ = """import signal, sys
 mode, rows = sys.argv[1], open(sys.argv[2], "rb") if sys.argv[2:] else sys.stdin.buffer
 if mode == "handler": signal.signal(signal.SIGTERM, lambda *_: (open("handled", "w").close(), sys.exit()))
+if mode == "deaf_lingers": signal.signal(signal.SIGTERM, signal.SIG_IGN)
 stored = open("stored", "wb", buffering=0)
 for row in rows: stored.write(row)
+if mode.endswith("lingers"): signal.pause()
 if mode == "commits": open("committed", "w").close()
 """
 W, R = "/usr/bin/python3 -IS ../write.py", "/usr/bin/python3 -IS ../read.py"
@@ -81,6 +83,9 @@ READERS = {
 # The name of the input follows.
 READERS_BY_NAME = {name: READERS[name] for name in ("sed", "loader", "handler", "commits")}
 READERS_BY_NAME["slow"] = LOOP.format(3) + " 3<"
+# They read everything, and then work for longer than a filter may.
+LINGERING = {name: f"{R} {name}" for name in ("lingers", "deaf_lingers")}
+READERS_BY_NAME |= LINGERING
 # The command of the main process, and that of a second process.
 CONNECTIONS = {
     "pipe": ["{w} | {r}"],
@@ -123,6 +128,8 @@ ENDINGS = {
     "forgotten": Ending("SUCCESS", f" & {AWAIT}"),
     "forgotten_step": Ending("SUCCESS", f" & {AWAIT}", other="true"),
     "itself": Ending("SUCCESS"),
+    "outlasted": Ending("FAILED"),
+    "outlasted_step": Ending("FAILED", other="true"),
     "background": Ending("SUCCESS", background="sleep 600 &"),
     "step": Ending("SUCCESS", background="sleep 600 &", other="true"),
     "fails": Ending("FAILED", "; exit 1"),
@@ -186,6 +193,7 @@ EXCEPTIONS = {
         {"named_loss"},
         "The reader looks like a server that leaves its input unread, and that must stop at once.",
     ),
+    "filter does not end": Excuse("outlasted.*/deaf_lingers", {"sigkill"}, "The task must end in time."),
     "remains of a run": Excuse(
         "(forgotten_step|fails_retried)/.*",
         {"named_loss"},
@@ -217,6 +225,9 @@ def list_shapes():
     yield from combine(
         ["background", "step", "fails", "fails_background", "fails_retried"], ["all"], ["output", "fifo"]
     )
+    yield from combine(
+        ["outlasted", "outlasted_step"], ["all"], ["output", "fifo", "process", "process_by_name"], LINGERING
+    )
     yield from combine(["fails"], ["all"], ["process", "process_by_name"])
 
 
@@ -225,13 +236,14 @@ def find_excuses(shape):
 
 
 def choose_grace(shape):
-    return SHORT_GRACE if any(excuse.uses_up_time for excuse in find_excuses(shape)) else GRACE
+    uses_up_time = shape.reader in LINGERING or any(excuse.uses_up_time for excuse in find_excuses(shape))
+    return SHORT_GRACE if uses_up_time else GRACE
 
 
 def compose_task(shape):
     ending = ENDINGS[shape.ending]
     writer = WRITERS.get(shape.writer, f"{W} all")
-    reader = (READERS_BY_NAME if shape.connection in BY_NAME else READERS)[shape.reader]
+    reader = (READERS_BY_NAME if shape.connection in BY_NAME else READERS | LINGERING)[shape.reader]
     main, *second = [
         line.format(w=writer, r=reader, background=ending.background) for line in CONNECTIONS[shape.connection]
     ]

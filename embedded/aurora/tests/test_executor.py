@@ -152,6 +152,14 @@ def test_job_that_tolerates_failures_has_not_finished_at_a_shutdown(agent, execu
     assert agent.states()[-1] == "TASK_KILLED"
 
 
+def test_signal_of_a_shutdown_is_no_failure(agent, execute):
+    program = execute({"name": "dump", "cmdline": "echo $$ >pid; exec sleep 600"}, script=SLOW_TO_STOP)
+    for pid in (program.pid, await_pid(program)):
+        os.kill(pid, signal.SIGTERM)
+    assert program.wait(50) == 0
+    assert agent.states()[-1] == "TASK_KILLED"
+
+
 def test_process_that_alone_gets_sigterm_may_succeed(agent, execute):
     program = execute(HALF_DONE)
     os.kill(await_pid(program), signal.SIGTERM)

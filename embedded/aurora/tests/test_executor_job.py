@@ -46,6 +46,33 @@ def test_client_that_sends_only_a_task_gets_all_defaults():
     assert given.job.health_check_config.health_checker.http.expected_response == "ok"
 
 
+@pytest.mark.parametrize(
+    ("said", "expected"),
+    [
+        ({"cpu": 0.5, "ram": 64 * 1026, "disk": 128 * 1026}, (0.5, 64 << 20, 128 << 20)),
+        ({"cpu": 0.1, "ram": -1, "disk": -1}, (0.5, 64 << 20, 128 << 20)),
+        ({"cpu": 1, "ram": (64 << 20) + 1, "disk": 1 << 30}, (1, (64 << 20) + 1, 1 << 30)),
+        ({}, (0.5, 64 << 20, 0)),
+    ],
+    ids=["gorealis", "nonsense", "more", "no limit of the disk"],
+)
+def test_task_gets_at_least_what_the_scheduler_has_reserved(said, expected):
+    reserved = [{"namedPort": "http"}, {"numCpus": 0.5}, {"ramMb": 64}, {"diskMb": 128}]
+    assigned = describe({"task": {"processes": [ONE], "resources": said}}, resources=reserved)
+    for data in (wire.pack_structure("AssignedTask", assigned), json.dumps(assigned).encode()):
+        assert job.read(data, "a").job.task.resources == expected
+
+
+@pytest.mark.parametrize("release", ["0.1.0", "0.2.0"])
+def test_stored_job_of_the_first_releases_says_whether_it_is_a_service(release):
+    stored = json.loads((SOURCE.parents[1] / "tests/released" / release / "jobs.json").read_text())
+    for key, config in stored.items():
+        ports = {resource["namedPort"]: 31000 for resource in config["resources"] if "namedPort" in resource}
+        assigned = {**describe({}, ports), "task": config}
+        for data in (wire.pack_structure("AssignedTask", assigned), json.dumps(assigned).encode()):
+            assert job.read(data, "a").is_service == (not key.endswith(("/once", "/try")))
+
+
 def test_defaults_are_those_of_job_files():
     """The schema that the client reads job files with says the same."""
     schema = json.loads((SOURCE / "aurora/client/job_files/schema.json").read_text())

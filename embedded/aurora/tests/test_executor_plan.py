@@ -47,7 +47,21 @@ CASES = {
         {},
         ("FAILED", 7, [(0, "a"), (6, "a")]),
     ),
-    "a signal is no failure": ({"a": {}}, [], {"a": [(1, -9), (1, 0)]}, {}, ("SUCCESS", 7, [(0, "a"), (6, "a")])),
+    "a signal is no failure in a service": (
+        {"a": {}},
+        [],
+        {"a": [(1, -9), (1, 0)]},
+        {"is_service": True},
+        ("SUCCESS", 7, [(0, "a"), (6, "a")]),
+    ),
+    "a signal fails a job that ends": ({"a": {}}, [], {"a": [(1, -9), (1, 0)]}, {}, ("FAILED", 1, [(0, "a")])),
+    "signals and exit codes count together": (
+        {"a": {"max_failures": 3}},
+        [],
+        {"a": [(1, -11), (1, 1), (1, -15), (1, 0)]},
+        {},
+        ("FAILED", 13, [(0, "a"), (6, "a"), (12, "a")]),
+    ),
     "a daemon runs again after success": (
         {"a": {"daemon": True}, "b": {}},
         [],
@@ -152,9 +166,22 @@ def test_process_fails_if_its_first_runs_all_crash_early(runs, settings, fails):
     assert made.outcome() == (plan.FAILED if fails else None)
 
 
-@pytest.mark.parametrize(("is_service", "other"), [(False, "done"), (True, "running"), (True, "between two runs")])
-def test_process_may_crash_until_what_it_needs_is_there(is_service, other):
-    made = plan.Plan([Process("a", "x"), Process("b", "x", max_failures=0)], [], is_service=is_service)
+@pytest.mark.parametrize("kind", ["daemon", "ephemeral", "final"])
+def test_some_processes_of_a_job_that_ends_run_again_after_a_signal(kind):
+    made = plan.Plan([Process("a", "x", **{kind: True}), Process("b", "x")], [])
+    made.start("b")
+    made.start("a")
+    made.end("a", -11, 1)
+    assert (made.outcome(), made.due(6)) == (None, ["a"])
+
+
+@pytest.mark.parametrize(
+    ("is_service", "limit", "other"), [(False, 0, "done"), (True, 1, "running"), (True, 1, "between two runs")]
+)
+def test_process_may_crash_until_what_it_needs_is_there(is_service, limit, other):
+    made = plan.Plan(
+        [Process("a", "x", max_failures=limit), Process("b", "x", max_failures=0)], [], is_service=is_service
+    )
     made.start("b")
     if other != "running":
         made.end("b", 0 if other == "done" else 1, 0)

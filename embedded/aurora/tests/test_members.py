@@ -178,9 +178,10 @@ def test_top_names_a_silent_agent(site):
 # --- job run ---------------------------------------------------------------------------------------------------------
 
 
-def start_run(site, *words, key=WEB):
+def start_run(site, *words, key=WEB, stdin=None):
     command = [site.root / "usr/bin/aurora", "job", "run", key, *words]
-    client = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, env=site.environment)
+    pipes = {"stdin": stdin, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
+    client = subprocess.Popen(command, env=site.environment, **pipes)
     first = client.stderr.readline().decode()
     assert first.startswith(f"Starting {key}.run-"), first
     return client, first.split()[1]
@@ -214,6 +215,20 @@ def test_run_does_not_repeat_a_command_that_a_signal_has_ended(site):
     client, copy = start_run(site, "--", "sh", "-c", "echo once; kill -9 $$")
     assert (client.communicate(timeout=200), client.returncode) == ((b"once\n", b""), 137)
     assert ok(site.aurora("task", "logs", copy, "--process=aurora-run")) == "once\n"
+
+
+@pytest.mark.parametrize(("late", "code"), [(b"", 0), (b"rows", 4)], ids=["idle", "slow writer"])
+def test_run_fails_if_its_pipe_gets_data_after_the_start(site, late, code):
+    reader, writer = os.pipe()
+    client, copy = start_run(site, "--", "sh", "-c", "echo one; until [ -e go ]; do sleep 0.1; done", stdin=reader)
+    assert client.stdout.readline() == b"one\n"
+    os.write(writer, late)
+    (sandbox,) = site.base.glob(f"agent/slaves/*-S0/*/*/*/*{copy.rpartition('.')[2]}*/runs/latest/sandbox")
+    (sandbox / "go").touch()
+    _out, err = client.communicate(timeout=200)
+    os.close(reader)
+    os.close(writer)
+    assert (client.returncode, b"but without the data on standard input" in err) == (code, bool(late)), err
 
 
 def test_run_copies_a_cron_job_and_tells_of_a_failed_step(site):

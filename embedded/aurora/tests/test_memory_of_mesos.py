@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import os
 import signal
+import time
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -74,6 +75,23 @@ def test_the_kernel_kills_the_task_and_spares_the_helper(limited: Cluster) -> No
         agent.send_signal(signal.SIGCONT)
     (task,) = until("the task ends", lambda: limited.tasks("example/www-data/prod/greedy", "inactive"))
     assert task["status"] == "FAILED"
+    assert summarize_reason(task) == "Out of memory: the task needed more than the job's limit of 16 MB"
+
+
+def test_the_status_names_the_memory_although_the_agent_is_slow(limited: Cluster) -> None:
+    """The signal fails the job. If the executor reported that at once, Mesos' reason would come too late."""
+    greedy = "until [ -e go ]; do sleep 0.1; done; exec tail /dev/zero"
+    run = start_job(limited, "killed", greedy, "RUNNING")
+    agent = limited.processes["agent"]
+    agent.send_signal(signal.SIGSTOP)
+    try:
+        (run / "sandbox/go").touch()
+        until("the executor sees the signal", lambda: '"code": -9' in (run / "checkpoints/task.json").read_text())
+        time.sleep(0.5)
+        assert "TASK_FAILED" not in (run / "stderr").read_text()
+    finally:
+        agent.send_signal(signal.SIGCONT)
+    (task,) = until("the task ends", lambda: limited.tasks("example/www-data/prod/killed", "inactive"))
     assert summarize_reason(task) == "Out of memory: the task needed more than the job's limit of 16 MB"
 
 

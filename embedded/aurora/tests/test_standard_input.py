@@ -52,23 +52,28 @@ def test_an_unread_file_is_refused_before_there_is_a_copy(run_with, tmp_path):
         assert (code, "</dev/null" in err, copies, file.tell()) == (6, True, 0, 0)
 
 
-@pytest.mark.parametrize(("position", "warnings"), [(2, 1), (4, 0)], ids=["first round", "last round"])
-def test_the_list_of_a_loop_stays_where_it_is(run_with, tmp_path, position, warnings):
+@pytest.mark.parametrize(("position", "expected"), [(2, (6, 0)), (4, (4, 1))], ids=["first round", "last round"])
+def test_the_list_of_a_loop_is_refused_and_stays_where_it_is(run_with, tmp_path, position, expected):
     (tmp_path / "list").write_text("a\nb\n")
     with open(tmp_path / "list", "rb", 0) as file:
         file.seek(position)
-        _code, err, copies = run_with(file)
-        assert (err.count(WARNING), copies, file.tell()) == (warnings, 1, position)
+        code, _err, copies = run_with(file)
+        assert ((code, copies), file.tell()) == (expected, position)
 
 
 @pytest.mark.parametrize("kind", ["pipe", "socket"])
-@pytest.mark.parametrize("is_late", [False, True])
-def test_a_stream_with_data_gets_one_warning_and_keeps_its_data(run_with, kind, is_late):
+def test_a_stream_with_data_is_refused_and_keeps_its_data(run_with, kind):
     with connect(kind) as (reader, writer):
-        if not is_late:
-            writer.write(b"first")
+        writer.write(b"first")
+        code, err, copies = run_with(reader)
+        assert (code, "</dev/null" in err, copies, reader.read(5)) == (6, True, 0, b"first")
+
+
+@pytest.mark.parametrize("kind", ["pipe", "socket"])
+def test_data_that_comes_late_gets_one_warning_and_stays(run_with, kind):
+    with connect(kind) as (reader, writer):
         _code, err, copies = run_with(reader, lambda: writer.write(b"later"))
-        assert (err.count(WARNING), copies, reader.read(5)) == (1, 1, b"later" if is_late else b"first")
+        assert (err.count(WARNING), copies, reader.read(5)) == (1, 1, b"later")
 
 
 @pytest.mark.parametrize("kind", ["pipe", "socket", "terminal"])

@@ -53,6 +53,7 @@ class Site:
         task = {"finalization_wait": 1, "processes": processes, **more}
         data = json.dumps({"task": task, "lifecycle": {}} | ({"health_check_config": check} if check else {}))
         job = {"job": {**SERVICE["job"], "name": "talk"}, "executorConfig": {"name": "AuroraExecutor", "data": data}}
+        job["resources"] = [{"diskMb": 1} if "diskMb" in resource else resource for resource in SERVICE["resources"]]
         self.scheduler.create({**SERVICE, **job, "isService": service}, instances)
 
     def place(self, host="one.invalid"):

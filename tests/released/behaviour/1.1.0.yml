@@ -7,12 +7,14 @@ consumer_and_loader: {bytes: 0, done: false, state: TASK_KILLED}
 crashes_and_then_works: {bytes: 5, done: true, state: TASK_FINISHED}
 crashes_beside_another_process: {bytes: 5, done: true, state: TASK_KILLED}
 export: {bytes: 5, done: true, state: TASK_FINISHED}
+failing_cleanup: {bytes: 5, done: true, state: TASK_FINISHED}
 filter_and_tunnel: {bytes: 0, done: false, state: TASK_FINISHED}
 filter_of_a_failure: {bytes: 0, done: false, state: TASK_FINISHED}
 fsync: {bytes: 0, done: false, state: TASK_FAILED}
 health_with_error_status: {bytes: 5, done: true, state: TASK_FAILED}
 healthy: {bytes: 5, done: true, state: TASK_KILLED}
 huge_burst: {bytes: 65536, done: false, state: TASK_FINISHED}
+key_for_tunnel: {bytes: 5, done: true, state: TASK_FINISHED}
 last_output_through_sed: {bytes: 1, done: false, state: TASK_KILLED}
 loader_behind_fifo: {bytes: 5, done: true, state: TASK_KILLED}
 log_near_disk: {bytes: 32000005, done: true, state: TASK_FINISHED}
@@ -30,6 +32,8 @@ routed_on_loopback: {bytes: 5, done: true, state: TASK_FAILED}
 routed_without_announce: {bytes: 0, done: false, state: TASK_FAILED}
 server_and_sed: {bytes: 0, done: false, state: TASK_KILLED}
 server_and_tee: {bytes: 1, done: false, state: TASK_KILLED}
+slow_cleanup: {bytes: 5, done: true, state: TASK_FINISHED}
+slow_filter: {bytes: 5, done: true, state: TASK_FINISHED}
 slow_stop: {bytes: 0, done: false, state: TASK_KILLED}
 standby: {bytes: 5, done: true, state: TASK_FAILED}
 tails: {bytes: 5, done: true, state: TASK_FINISHED}
