@@ -79,7 +79,7 @@ def test_the_kernel_kills_the_task_and_spares_the_helper(limited: Cluster) -> No
 
 
 def test_the_status_names_the_memory_although_the_agent_is_slow(limited: Cluster) -> None:
-    """The signal fails the job. If the executor reported that at once, Mesos' reason would come too late."""
+    """The signal fails the job. If the executor reported that immediately, Mesos' reason would come too late."""
     greedy = "until [ -e go ]; do sleep 0.1; done; exec tail /dev/zero"
     run = start_job(limited, "killed", greedy, "RUNNING")
     agent = limited.processes["agent"]
