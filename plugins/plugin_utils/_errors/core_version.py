@@ -20,7 +20,10 @@ def core_problem(version=__version__, collection=COLLECTION):
     if numbers(version) >= numbers(wanted):
         return None
     floor = ".".join(map(str, numbers(wanted)))
+    # That core needs a newer Python than Debian 12 has, and uv brings one.
+    place = f"~/ansible-{floor}"
     return (
         f"This collection requires ansible-core {floor} or later, but found {version}. To install a newer version alongside it, run "
-        f"`python3 -m venv ~/ansible && ~/ansible/bin/pip install 'ansible-core>={floor}'`, then use ~/ansible/bin/ansible-playbook"
+        f"`python3 -m venv ~/uv && ~/uv/bin/pip install uv && ~/uv/bin/uv venv --seed --python 3.15 {place} && "
+        f"{place}/bin/pip install 'ansible-core>={floor}'`, then use {place}/bin/ansible-playbook"
     )

@@ -8,15 +8,19 @@ from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors import core_version as preflight
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import plan
 
+ROOT = Path(__file__).parents[5]
 
-@pytest.mark.parametrize("version", ["2.14.18", "2.9.27", "2.18.1rc1"])
+
+@pytest.mark.parametrize("version", ["2.14.18", "2.9.27", "2.19.14", "2.21.1rc1"])
 def test_an_ansible_core_that_is_too_old(version):
     said = preflight.core_problem(version)
-    assert said.startswith(f"This collection requires ansible-core 2.19 or later, but found {version}. ")
-    assert "pip install 'ansible-core>=2.19'" in said
+    assert said.startswith(f"This collection requires ansible-core 2.22 or later, but found {version}. ")
+    assert "pip install 'ansible-core>=2.22'" in said
+    command = said.split("`")[1]
+    assert command.replace(" && ", "\n") in (ROOT / "docs/own-machines.md").read_text()
 
 
-@pytest.mark.parametrize("version", ["2.19.0", "2.19.14", "2.20.0b1", "2.21.0.dev0", "3.0.0"])
+@pytest.mark.parametrize("version", ["2.22.0", "2.22.1", "2.23.0b1", "2.23.0.dev0", "3.0.0"])
 def test_one_that_is_new_enough(version):
     assert preflight.core_problem(version) is None
 

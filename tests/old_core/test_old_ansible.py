@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Debian 12's ansible-core 2.14 gets the message that it is too old, and does not crash first."""
+"""An older ansible-core gets the message that it is too old, and does not crash first.
+
+`make machine-python` runs this on Python 3.11, with Debian 12's core 2.14 and with its own core, the last one for that Python.
+"""
 
 from __future__ import annotations
 
@@ -9,8 +12,9 @@ import sys
 from pathlib import Path
 
 import pytest
+from ansible.release import __version__
 
-ROOT = Path(__file__).parents[3]
+ROOT = Path(__file__).parents[2]
 OLD = ROOT / ".cache/old-ansible"
 # Without a Python, no task can run on the machine.
 INVENTORY = """
@@ -31,24 +35,24 @@ def install_old_ansible():
         subprocess.run([*pip, "--target", OLD, "ansible-core==2.14.18"], check=True)
 
 
-@pytest.mark.ansible
 @pytest.mark.parametrize(
     ("playbook", "callback"),
     [("site", "aurora.cluster.brief"), *((name, "default") for name in ("site", "status"))],
 )
-def test_the_message_names_both_versions(tmp_path, playbook, callback):
+@pytest.mark.parametrize(("core", "path"), [("2.14.18", OLD), (__version__, "")])
+def test_the_message_names_both_versions(tmp_path, playbook, callback, core, path):
     (tmp_path / "inventory.yml").write_text(INVENTORY)
     done = subprocess.run(
         [
             sys.executable,
-            OLD / "bin/ansible-playbook",
+            *("-m", "ansible", "playbook"),
             "-i",
             tmp_path / "inventory.yml",
             "--check",
             f"aurora.cluster.{playbook}",
         ],
         cwd=ROOT,
-        env={**os.environ, "PYTHONPATH": str(OLD), "ANSIBLE_STDOUT_CALLBACK": callback},
+        env={**os.environ, "PYTHONPATH": str(path), "ANSIBLE_STDOUT_CALLBACK": callback},
         stdin=subprocess.DEVNULL,
         capture_output=True,
         text=True,
@@ -56,7 +60,7 @@ def test_the_message_names_both_versions(tmp_path, playbook, callback):
     )
     said = " ".join((done.stdout + done.stderr).split())
     assert done.returncode != 0
-    assert "This collection requires ansible-core 2.19 or later, but found 2.14.18." in said, said
+    assert f"This collection requires ansible-core 2.22 or later, but found {core}." in said, said
     assert "Traceback" not in said
     assert "Unexpected Exception" not in said
 
@@ -73,7 +77,6 @@ for path in sys.argv[1:]:
 """
 
 
-@pytest.mark.ansible
 def test_each_playbook_is_read_as_far_as_the_message():
     """A newer keyword would end the run with a syntax error instead. Each first play has the check (test_extra_vars.py)."""
     command = [sys.executable, "-c", LOAD, *sorted(ROOT.glob("playbooks/[a-z]*.yml"))]
@@ -84,11 +87,10 @@ def test_each_playbook_is_read_as_far_as_the_message():
     assert done.returncode == 0, done.stderr
 
 
-@pytest.mark.ansible
 @pytest.mark.parametrize(
     ("entry", "message"),
     [
-        ("main", "requires ansible-core 2.19 or later"),
+        ("main", "requires ansible-core 2.22 or later"),
         # 2.14 drops the folder of a tasks_from, and stops before any code of ours runs. The words are Ansible's.
         ("configure", "Collection aurora.cluster does not support Ansible version 2.14.18"),
     ],
