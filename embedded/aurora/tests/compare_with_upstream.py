@@ -9,15 +9,14 @@ There is no agent. So tasks stay PENDING, and nothing changes between two calls.
 """
 
 import json
-import os
-import subprocess
 import time
 
 import pytest
-from conftest import free_port, get, started, until, words
+from conftest import get, started, until
 from seeded_calls import NAMES, UPDATE_CHANGES, Calls
 from served import JOB, TASK, ask
 from test_no_effect import CHECKS
+from upstream import start_upstream
 
 SEEDS, LENGTH = range(12), 80
 ENDED_BY_ITSELF = ("ROLLED_FORWARD", "ROLLED_BACK")
@@ -25,39 +24,6 @@ SERVICE = """
 task = Task(processes=[Process(name="main", cmdline="true")], resources=Resources(cpu=0.1, ram=16 * MB, disk=16 * MB))
 jobs = [Service(cluster="example", role="twice", environment="prod", name="web", task=task)]
 """
-
-
-def start_upstream(cluster, *more):
-    """Start the build that AURORA names, and return its address when it leads."""
-    home, database, port = cluster.base / "upstream", cluster.base / "upstream-log", free_port()
-    home.mkdir()
-    subprocess.run(
-        ["tar", "-xf", os.path.abspath(os.environ["AURORA"]), "--strip-components=1", "-C", home], check=True
-    )
-    subprocess.run([cluster.base / "mesos/usr/bin/mesos-log", "initialize", f"--path={database}"], check=True)
-    flags = words(
-        zk_endpoints=cluster.zk,
-        mesos_master_address=f"zk://{cluster.zk}/mesos",
-        backup_dir=cluster.base / "backups",
-        native_log_file_path=database,
-        thermos_executor_path=cluster.root / "usr/share/aurora/bin/thermos_executor.pex",
-        ip="127.0.0.1",
-        hostname="127.0.0.1",
-        http_port=port,
-    )
-    cluster.spawn(
-        "upstream",
-        home / "bin/aurora-scheduler",
-        *flags,
-        *more,
-        JAVA_OPTS="-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xbootclasspath/a:/usr/share/java/jaxb-api.jar",
-        JDK_JAVA_OPTIONS="--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.util=ALL-UNNAMED",
-        MESOS_NATIVE_JAVA_LIBRARY=str(cluster.base / "mesos/usr/lib/mesos/libmesos.so"),
-    )
-    url = f"http://127.0.0.1:{port}"
-    until("the upstream scheduler leads", lambda: get(f"{url}/leaderhealth")[0] == 200, 600)
-    until("it has registered", lambda: json.loads(get(f"{url}/vars.json")[1]).get("framework_registered"), 600)
-    return url
 
 
 @pytest.fixture(scope="module")
