@@ -37,5 +37,6 @@ build_ignore:
   - molecule
   - requirements-dev.txt
   - site.yml
-  - tests
+  - tests/[!c]* # config.yml stays, because a registry may run ansible-test
+  - tests/container
   - tools

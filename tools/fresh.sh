@@ -26,6 +26,8 @@ END
   for file in /etc/hosts /etc/pip.conf /usr/local/share/ca-certificates; do
     [ ! -e "$file" ] || cp --recursive --dereference --parents "$file" "$root"
   done
+  # With it, Python comes from a registry. Without it, uv downloads one from GitHub.
+  ! file="$(command -v micromamba)" || cp --dereference "$file" "$root/usr/bin"
   rm -f "$root/etc/resolv.conf"
   echo "nameserver 10.0.2.3" >"$root/etc/resolv.conf" # slirp4netns passes requests on to this computer's name server
   chroot "$root" /usr/sbin/update-ca-certificates >/dev/null

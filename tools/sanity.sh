@@ -6,8 +6,8 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-# tools/matrix.sh names the environments of other versions.
-venv="${VENV:-$PWD/.cache/venv}"
+tools/matrix.sh --install sanity
+venv="$(realpath .cache/matrix/sanity)"
 home="$PWD/.cache/sanity/home"
 copy="$PWD/.cache/sanity/ansible_collections/aurora/cluster"
 log="$PWD/.cache/sanity/log.txt"
@@ -17,7 +17,7 @@ rm -rf "$copy"
 mkdir -p "$copy" "$home/.ansible/test/cache"
 # The inventory plugins' samples of 1.5.0 must never be edited, and have several YAML documents.
 left_out=(':!embedded/*/tests/*' ':!tools' ':!collections' ':!tests/released/1.5.0/plugins/inventory')
-[ "${WITH_TESTS:-}" = yes ] || left_out+=(':!tests' ':!molecule')
+[ "${WITH_TESTS:-}" = yes ] || left_out+=(':!tests/[!c]*' ':!tests/container' ':!molecule')
 # It reports links to directories where there is git, and so not in an installed collection.
 git ls-files --cached --others --exclude-standard -z -- . ':!embedded/aurora/aurora/protocol' "${left_out[@]}" |
   while IFS= read -r -d '' file; do [ ! -e "$file" ] || printf '%s\0' "$file"; done |
@@ -59,14 +59,13 @@ mkdir -p "$home/.config/pip"
 pip config list | sed -n "s/^\(global\|install\|:env:\)\.\([^=]*\)='\(.*\)'$/\2 = \3/p" |
   { printf '[global]\nquiet = 1\n'; awk -F ' = ' '{value[$1] = $0} END {for (key in value) print value[key]}'; } >"$home/.config/pip/pip.conf"
 
-# The oldest and the newest Python are tested with, if they work here. tools/matrix.sh names all versions.
+# By default, the oldest and the newest Python are tested with.
 bin="$PWD/.cache/sanity/bin"
 rm -rf "$bin"
 mkdir "$bin"
-for version in ${PYTHONS:-3.8 3.13}; do
-  if real="$(tools/find_python.sh "$version" 2>/dev/null)"; then
-    ln -s "$real" "$bin/python$version"
-  fi
+for version in ${PYTHONS:-3.11 3.15}; do
+  real="$(tools/find_python.sh "$version" --install)"
+  ln -s "$real" "$bin/python$version"
 done
 
 cd "$copy"

@@ -3,18 +3,15 @@
 # Run lists of make targets at the same time, each list in its order, and end with the time each target took.
 # `stages.sh 'a b' c` runs a and then b, beside c. The output of c appears when all three are done. No target begins after one has failed.
 # The processor time leaves out processes that nobody waits for, such as the machines of a scenario.
-# The program in AFTER_STAGES prints the last lines, also after a failure.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 [ "$#" -gt 0 ] || { echo "usage: tools/stages.sh 'TARGET...'..." >&2; exit 2; }
-said="$(mktemp -d)" after="${AFTER_STAGES:-}"
-unset AFTER_STAGES
+said="$(mktemp -d)"
 finish() {
   printf '\n== Stages\n'
   cat "$said/summary"
   rm -r "$said"
-  [ -z "$after" ] || "$after"
 }
 trap finish EXIT
 touch "$said/summary"

@@ -36,11 +36,11 @@ jobs:
         name: Let root use a repository that belongs to the runner
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - &pythons
-        name: Install micromamba, with which the tests get the other versions of Python
+        name: Install micromamba, with which the tests get their versions of Python
         uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - run: ${{ github.event_name == 'schedule' && 'make test-all CI=true' || '.ci/run' }}
+      - run: ${{ github.event_name == 'schedule' && 'make test-all' || '.ci/run' }}
   long:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04

@@ -19,6 +19,9 @@ jobs:
       - uses: actions/checkout@v5
         with:
           path: checkout
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: checkout/.python-version
       - name: Install Ansible and the collection
         run: |
           python3 -m venv ansible

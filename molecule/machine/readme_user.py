@@ -43,7 +43,7 @@ def install() -> None:
     write_inventory()
     (OPERATOR.project / "ansible.cfg").write_text(read_block("ini"))
     [requirement] = re.findall(r"pip install '(ansible-core[^']*)'", read_block("sh"))
-    OPERATOR.install("/usr/bin/python3", requirement)
+    OPERATOR.install(requirement)
 
 
 def play(*arguments: str, status: int = 0) -> str:

@@ -22,12 +22,9 @@ from installed import ROOT, User
 
 HERE = Path(__file__).parent
 MACHINES = Path("/var/lib/aurora-cluster/mol-secured")
-NEWEST = ROOT / ".cache/matrix/newest"
 EXAMPLE_NETWORK = "192.0.2."
 VAULT = "--vault-password-file=vault_password"
-# pyenv's Python would look for its library in the place that it was copied from.
-LIBRARIES = MACHINES / "home/libpython"
-OPERATOR = User(MACHINES / "home", LD_LIBRARY_PATH=str(LIBRARIES))
+OPERATOR = User(MACHINES / "home")
 SECRETS_DIRECTORY = OPERATOR.project / ".secrets"
 
 
@@ -59,19 +56,6 @@ def allow_ssh() -> None:
     )
 
 
-def provide_python() -> Path:
-    """Return a Python on which the newest ansible-core runs. A Python outside /usr is copied, because it may be in root's home."""
-    python = (NEWEST / "bin/python3").resolve()
-    if python.is_relative_to("/usr"):
-        return python
-    copy = OPERATOR.home / "python"
-    subprocess.run(["cp", "--archive", python.parents[1], copy], check=True)
-    LIBRARIES.mkdir()
-    for library in copy.glob("lib/libpython*"):
-        (LIBRARIES / library.name).symlink_to(library)
-    return copy / "bin" / python.name
-
-
 def empty_home() -> None:
     """Remove what an earlier `molecule converge` has installed. The secrets stay, because the running cluster has them."""
     for path in [*OPERATOR.project.glob("*"), *OPERATOR.home.glob("*")]:
@@ -87,7 +71,7 @@ def install() -> None:
     write_inventories(page)
     allow_ssh()
     [requirement] = re.findall(r"pip install '(ansible-core[^']*)'", page)
-    OPERATOR.install(provide_python(), requirement)
+    OPERATOR.install(requirement)
 
 
 def play(*arguments: str) -> int:

@@ -142,9 +142,9 @@ def test_plain_commands_without_make():
 
 
 @pytest.mark.parametrize("release", SYSTEMS)
-def test_make_unit_and_newest(release):
-    said = run_in_system(release, "unset CLUSTER; make unit newest")
-    assert ("there is no Python 3.13" in said) == (release == "12")
+def test_make_unit_needs_no_compiler(release):
+    said = run_in_system(release, "unset CLUSTER; make unit; test ! -e /usr/bin/gcc")
+    assert "installing Python 3.15" in said
 
 
 def test_other_system_with_a_firewall():

@@ -6,6 +6,7 @@ from __future__ import annotations
 import os
 import shutil
 import subprocess
+import sys
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -25,6 +26,7 @@ class User:
             "HOME": str(home),
             "PATH": f"{home}/venv/bin:/usr/bin:/bin",
             "LANG": "C.UTF-8",
+            "LD_LIBRARY_PATH": f"{home}/libpython",  # pyenv's Python would look where it was copied from
             **NETWORK,
             **environment,
         }
@@ -55,10 +57,24 @@ class User:
         if os.geteuid() == 0:
             subprocess.run(["chown", "--recursive", "nobody:nogroup", path], check=True)
 
-    def install(self, python: Path | str, *packages: str) -> None:
+    def provide_python(self) -> Path:
+        """Return the checkout's Python. One outside /usr is copied, because it may be in root's home."""
+        python = Path(sys.executable).resolve()
+        if python.is_relative_to("/usr"):
+            return python
+        copy, libraries = self.home / "python", self.home / "libpython"
+        subprocess.run(["cp", "--archive", "--no-target-directory", python.parents[1], copy], check=True)
+        libraries.mkdir(exist_ok=True)
+        for library in copy.glob("lib/libpython*"):
+            (libraries / library.name).unlink(missing_ok=True)
+            (libraries / library.name).symlink_to(library)
+        return copy / "bin" / python.name
+
+    def install(self, *packages: str) -> None:
         """Install `packages` with pip, and the archive. The user becomes the owner of the files in the home."""
         self.project.mkdir(exist_ok=True)
         subprocess.run([ROOT / "tools/build.py", self.home], check=True, stdout=subprocess.DEVNULL)
+        python = self.provide_python()
         self.own(self.home)
         self.run(python, "-m", "venv", self.home / "venv")
         self.run("pip", "install", "--quiet", *packages)
@@ -69,13 +85,12 @@ class User:
 @contextmanager
 def installed(*packages: str, files: Iterable[Path]) -> Iterator[User]:
     """Copy files to a new user's home, and install `packages` with pip and the archive there. pip runs one directory below the home."""
-    # Not in pytest's directory, which is root's alone.
+    # Not in pytest's directory, which only root can enter.
     home = Path(subprocess.check_output(["mktemp", "--directory", "--suffix=-installed"], text=True).strip())
     try:
         user = User(home, ANSIBLE_REMOTE_TMP=f"{home}/.ansible/tmp")  # nobody has no home in /etc/passwd
         subprocess.run(["cp", "--recursive", *files, home], check=True)
-        # Debian's own Python: nobody may not read one in root's home.
-        user.install("/usr/bin/python3", *packages)
+        user.install(*packages)
         yield user
     finally:
         shutil.rmtree(home)

@@ -24,8 +24,18 @@ ROOT = Path(__file__).resolve().parents[2]
 DIRECTORIES = ("tests/system", "tests/layouts", "embedded/mesos/tests")
 # Fixtures of embedded/aurora/tests that unpack Debian packages, or run tasks as other users.
 FIXTURES = {"installed", "execute", "run_task", "shelf", "declared"}
-# Each of these tests runs a whole module against the double of a cloud. With the marker `slow`, the stage `newest` would leave them out.
+# Each of these tests runs a whole module against the double of a cloud. With the marker `slow`, the stage `oldest` would leave them out.
 CLOUDS = ("tests/unit/plugins/modules/cloudstack_instances", "tests/unit/plugins/modules/exoscale_instances")
+# Their tests deploy machines, or run hundreds of tasks.
+LONG = (
+    "molecule",
+    "tests/container",
+    "tests/fresh",
+    "tests/system/compare_elections.py",
+    "embedded/aurora/tests/compare_with_upstream.py",
+    "embedded/aurora/tests/guard_in_upstream.py",
+)
+LONG_TIMEOUT = 3 * 3600
 
 resolve = functools.cache(Path.resolve)
 
@@ -52,6 +62,12 @@ def belongs_to_plays(item: pytest.Item) -> bool:
     return bool(markers & {"ansible", "slow"}) or any(is_below(item, directory) for directory in CLOUDS)
 
 
+def is_long(item: pytest.Item) -> bool:
+    if item.get_closest_marker("operation") or (item.get_closest_marker("slow") and is_below(item, "embedded")):
+        return True
+    return any(is_below(item, directory) for directory in LONG)
+
+
 def is_in_core(item: pytest.Item) -> bool:
     return not (item.get_closest_marker("beyond_core") or item.get_closest_marker("operation"))
 
@@ -61,7 +77,8 @@ def pytest_addoption(parser):
 
 
 def pytest_configure():
-    """Ansible looks up the home directory by the account's name. In a container, the account may have none."""
+    os.environ.setdefault("PYTHONWARNINGS", "ignore:DSA is deprecated")  # as the Makefile does
+    # Ansible looks up the home directory by the account's name. In a container, the account may have none.
     with contextlib.suppress(KeyError):
         if os.access(pwd.getpwuid(os.geteuid()).pw_dir, os.W_OK):
             return
@@ -78,6 +95,8 @@ def pytest_collection_modifyitems(config, items):
         in_directory = any(is_below(item, directory) for directory in DIRECTORIES)
         if in_directory or (is_below(item, "embedded") and FIXTURES.intersection(item.fixturenames)):
             item.add_marker("system")
+        if is_long(item):
+            item.add_marker(pytest.mark.timeout(LONG_TIMEOUT))
         if belongs_to_plays(item):
             item.add_marker("plays")
         if item.get_closest_marker("system") and not demanded and not is_prepared():

@@ -8,9 +8,9 @@ import re
 import threading
 import time
 import urllib.request
+from importlib.metadata import version
 
 from conftest import CLUSTER, NAMES, ONE, USER, agents, await_agents
-from operator_home import NEWEST
 
 ENSEMBLES = {"zookeeper": "zookeeper", "mesos_master": "mesos-master", "aurora_scheduler": "aurora-scheduler"}
 
@@ -40,7 +40,7 @@ def list_starts() -> dict[tuple[str, str], str]:
 def test_an_ordinary_user_has_the_newest_ansible_without_settings():
     assert USER.run("id", "--user").strip() != "0"
     said = USER.run("ansible", "--version")
-    assert parse_version(said.partition("[core ")[2]) >= parse_version(NEWEST.resolve().name), said
+    assert parse_version(said.partition("[core ")[2]) >= parse_version(version("ansible-core")), said
     assert "config file = None" in said
     assert [name for name in USER.environment if name.startswith("ANSIBLE_")] == []
     installed = json.loads(USER.run("ansible-galaxy", "collection", "list", "--format=json").splitlines()[-1])

@@ -41,10 +41,3 @@ def test_a_failure_fails_the_run_and_ends_its_list(stages, lists):
     assert "bad            FAILED" in done.stdout
     assert "bad] " in done.stdout + done.stderr, "the error of make"
     assert "ran other" not in done.stdout
-
-
-@pytest.mark.parametrize("target", ["good", "bad"])
-def test_the_last_lines_come_from_a_program(stages, monkeypatch, tmp_path, target):
-    monkeypatch.setenv("AFTER_STAGES", "pwd")
-    done = stages(target)
-    assert (done.returncode, done.stdout.splitlines()[-1]) == (target == "bad", str(tmp_path))

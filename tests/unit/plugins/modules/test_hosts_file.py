@@ -205,7 +205,7 @@ def test_a_name_with_an_underscore_is_written_and_told(hosts):
 PYTHONS = sorted(
     {
         found
-        for version in ("3.9", "3.12", "3.13")
+        for version in ("3.11", "3.13")
         for found in [
             shutil.which(f"python{version}"),
             *glob.glob(f".cache/pythons/{version}/bin/python3"),  # from tools/find_python.sh
