@@ -64,10 +64,17 @@ options:
       - A value that YAML changes, such as V(1.10) to V(1.1), is refused. Put it in quotes.
     type: dict
     default: {}
+  allow_missing_results:
+    description:
+      - Whether to go on if the scheduler has results of only some instances of a job in C(after), because it has pruned the others.
+      - A failed or active instance still stops the module. Apache's client does not have this option.
+    type: bool
+    default: false
+    version_added: 3.0.0
   wait:
     description:
       - Whether to wait until all tasks of the job run or have finished, and until an update has ended.
-      - A task must have run for 5 seconds, and after a crash for longer. A service that has already done so passes at once.
+      - A task must have run for 5 seconds, and after a crash for longer. A service that has already done so passes immediately.
       - The module fails if an instance fails, if an instance of a service crashes three times in a row, or if an update is rolled back.
       - When killing tasks, the module always waits for them to terminate.
     type: bool
@@ -217,7 +224,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._packing import CON
 NETWORK = 7  # the client's code for a scheduler that cannot be found
 BAD_ENDS = (4, 20)  # its codes for an update that has ended without success
 LATE = 124  # of timeout(1)
-# No exit code and no JSON tells these three things.
+# No exit code and no JSON reports these three things.
 INSTANCES = re.compile(r"^\s*(add|remove|update|not change) instances:", re.MULTILINE)  # both clients' `job diff`
 STOPPED = "Restart failures threshold reached"  # Apache's client says this, and then exits with 0
 LONG_WATCH = re.compile(r"Watching up to (\d+) instances for (\d+) s")  # in what `aurora update start` says
@@ -260,7 +267,6 @@ class Job:
         self.timeout = module.get_bin_path("timeout", required=True)
         self.file = module.params["file"]
         self.earlier: set[str] = set()  # ids of tasks that ended before the job was launched
-        self.known: set[str] = set()  # ids of tasks that ended before the module began
         self.waits_for = ""  # what the job's tasks were last seen to do, while it is waited for
         self.changed = False  # whether a command that changes the job was accepted, or is still at work
         self.must_finish = module.params["wait_until"] == "finished"
@@ -297,6 +303,8 @@ class Job:
     def with_file(self, *verb: str, accept: tuple = (0,)) -> tuple[int, str]:
         bindings = [f"{name}={value}" for name, value in self.module.params["bind"].items()]
         options = [word for binding in bindings for word in ("--bind", binding)]
+        if self.module.params["allow_missing_results"] and verb[:2] in CHANGING:
+            options.append("--allow-missing-results")
         return self.aurora(*verb, self.key, self.file, *options, accept=accept)
 
     def fetch(self) -> list[dict]:
@@ -362,14 +370,16 @@ class Job:
         if STOPPED in self.complaint:
             self.fail(f"the restart stopped: {self.complaint}")
 
-    def wait(self, is_new: bool) -> None:
+    def wait(self, before: list[dict], is_new: bool) -> None:
         """Until the job has started, or finished. Unless it is new, the time that its tasks have already run counts."""
         found, since = self.fetch(), {}
+        # Only further crashes fail the module: the cause of these may be gone, or an update has replaced their version.
+        known = {task["id"] for task in map(describe, before if is_new else found) if task["status"] in starts.ENDED}
         for task in found if not is_new else ():
             if began := starts.list_times(task, "RUNNING"):
                 since[task["assignedTask"]["taskId"]] = min(began[0], time.time())
         while True:
-            found = [task for task in found if not (is_new and task["assignedTask"]["taskId"] in self.known)]
+            found = [task for task in found if not (is_new and task["assignedTask"]["taskId"] in known)]
             active, ended = self.split(found)
             verdict = starts.judge_start(found, since, time.time(), self.must_finish)
             bad = [task for task in map(describe, verdict.failed) if task["id"] not in self.earlier]
@@ -377,8 +387,7 @@ class Job:
                 bad = [task for task in bad if task["status"] == "FAILED" and not task["service"]]
             if bad or not (active or ended):
                 self.fail(f"the job is not running: {summary(bad)}")
-            # The cause of earlier crashes may be gone.
-            if looping := [task for task in map(describe, verdict.looping) if task["id"] not in self.known]:
+            if looping := [task for task in map(describe, verdict.looping) if task["id"] not in known]:
                 self.fail(f"the job keeps crashing: {summary(looping)}")
             if not verdict.waiting:
                 return
@@ -427,6 +436,7 @@ def main() -> None:
             "hidden": {"type": "list", "elements": "str"},
             "archives": {"type": "dict", "default": {}, "no_log": True},
             "bind": {"type": "dict", "default": {}},
+            "allow_missing_results": {"type": "bool", "default": False},
             "wait": {"type": "bool", "default": True},
             "wait_until": {"type": "str", "choices": ["running", "finished"], "default": "running"},
             "watch_secs": {"type": "int"},
@@ -446,9 +456,7 @@ def main() -> None:
         module.exit_json(changed=state != "absent", tasks=[])
     job = Job(module, client)
     job.file = written(module)
-    found = job.fetch()
-    active, ended = job.split(found)
-    job.known = {task["assignedTask"]["taskId"] for task in found if task["status"] in starts.ENDED}
+    active, ended = job.split(before := job.fetch())
     launched = min((task["began"] for task in active), default=math.inf)
     job.earlier = {task["id"] for task in ended if task["ended"] < launched}
     result: dict = {"changed": False}
@@ -482,7 +490,7 @@ def main() -> None:
             # This changes nothing, but fails while the version of a failed update keeps crashing.
             job.with_file("update", "start", "--wait")
         if module.params["wait"] and not check_mode:
-            job.wait(is_new=not active)
+            job.wait(before, is_new=not active)
     active, ended = job.split(job.fetch())
     shown = active or ([] if check_mode or state == "absent" else ended)
     module.exit_json(

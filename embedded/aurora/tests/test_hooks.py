@@ -72,3 +72,8 @@ def test_hook_with_a_mistake_is_told_and_stops_the_call(hooked, tmp_path):
     (tmp_path / "jobs.aurora").write_text(text)
     code, _out, err = hooked("job", "create", KEY, "jobs.aurora")
     assert (code, "Error in pre_create_job of Teller:" in err, "ZeroDivisionError" in err) == (20, True, True)
+
+
+def test_hooks_do_not_run_against_the_option_that_skips_them(hooked):
+    assert hooked("job", "create", KEY, "jobs.aurora", "--skip-hooks=all")[:2] == (6, "")
+    ok(hooked("job", "create", KEY.replace("hello", "web"), "jobs.aurora", "--skip-hooks=all"))

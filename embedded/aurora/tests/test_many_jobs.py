@@ -78,6 +78,7 @@ def many(run, config, tmp_path, monkeypatch):  # noqa: F811
     store.find_obstacle, store.login, made.store = lambda: made.obstacle, "", store
     for program in (plan, apply):
         monkeypatch.setattr(program, "RunStore", lambda *_given: store)
+    monkeypatch.setattr("aurora.client.commands.records.open_store", lambda *_given: store)
     return made
 
 

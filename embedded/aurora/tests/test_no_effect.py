@@ -66,7 +66,39 @@ def check_increased_quota(aurora, admin, directory):
     ok(aurora("job", "create", *write_job(directory, "more", "instances=8, tier='preferred'")))
 
 
+def check_values_for_a_stored_job(aurora, _admin, directory):
+    key, file = write_job(directory, "bound", "cron_schedule='0 0 29 2 *', contact='{{day}}'")
+    ok(aurora("cron", "schedule", key, file, "--bind=day=7"))
+    for words in (["--bind=day=3", "--config", file], ["--bind=day=7"]):
+        code, _out, err = aurora("cron", "start", key, *words)
+        assert (code, "`aurora job create --bind`" in err) == (6, True), err
+    assert "PENDING" not in aurora("job", "status", key)[1]
+    ok(aurora("cron", "start", key, "--bind=day=7", "--config", file))
+    key, file = write_job(directory, "kept", "service=True, contact='{{day}}'")
+    ok(aurora("job", "create", key, file, "--bind=day=7"))
+    for words in (["restart", key], ["add", f"{key}/0", 1]):
+        code, _out, err = aurora("job", *words, "--bind=day=3", "--config", file)
+        assert (code, "`aurora update start`" in err) == (6, True), err
+    ok(aurora("job", "add", f"{key}/0", 1, "--bind=day=7", "--config", file))
+    write_job(directory, "kept", "service=True")
+    code, _out, err = aurora("job", "add", f"{key}/0", 1, "--config", file)
+    assert (code, "which differs from" in err) == (0, True), err
+    ok(aurora("job", "killall", key, "--no-batching", "--bind=day=3"))
+
+
+def check_after_of_a_cron_job(aurora, _admin, directory):
+    ok(aurora("job", "create", *write_job(directory, "first", "")))
+    ok(aurora("cron", "schedule", *write_job(directory, "nightly", "cron_schedule='0 0 29 2 *'")))
+    for role, why in (("first", "must finish first"), ("nightly", "nothing would order the runs")):
+        key, file = write_job(directory, "second", f"cron_schedule='0 0 29 2 *', after=['{role}/prod/one']")
+        code, _out, err = aurora("cron", "schedule", key, file)
+        assert (code, why in err, aurora("cron", "show", key)[0]) == (4, True, 6), err
+    ok(aurora("job", "create", *write_job(directory, "second", "after=['nightly/prod/one']")))
+
+
 CHECKS = [
+    check_values_for_a_stored_job,
+    check_after_of_a_cron_job,
     check_schedule_that_never_fires,
     check_dropped_run,
     check_misspelt_key,

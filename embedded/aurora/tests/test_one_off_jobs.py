@@ -4,6 +4,7 @@
 import io
 import json
 import re
+import time
 
 import pytest
 import test_commands
@@ -257,3 +258,186 @@ def test_only_auroras_login_writes_in_zookeeper(aurora, zookeeper, zk, monkeypat
     for _again in range(2):
         ours.delete(LOAD)
     assert ours.read() == {}
+
+
+# --- overlapping runs, runs by hand, and restores -----------------------------------------------------------------------
+
+
+def count_tasks(world):
+    return len(world.scheduler.store.tasks)
+
+
+@pytest.mark.parametrize("obstacle", ["", "a team's login"])
+@pytest.mark.parametrize(("fate", "status"), [("TASK_FINISHED", "done"), ("TASK_FAILED", "failed")])
+def test_overlapping_runs_start_a_job_once(many, world, obstacle, fate, status):
+    many.texts, many.obstacle, world.fate = one_off(), obstacle, lambda _task: fate
+    many.plan()
+    slow = many.kept
+    many.apply()
+    many.kept = slow
+    assert (many.carry()[f"job {LOAD}"][0], count_tasks(world)) == (status, 2)
+
+
+def test_a_run_that_ends_during_the_plan_counts_too(many, world, run, monkeypatch):
+    from aurora.client.deploy import plan
+
+    many.texts, world.fate = one_off(), lambda _task: "TASK_FINISHED"
+    with monkeypatch.context() as patched:
+        other = ("job", "create", "--wait-until=FINISHED", f"example/{LOAD}", "a.aurora")
+        patched.setattr(plan.Cluster, "quotas", lambda *_given: ok(run(*other)) and [])
+        assert many.states() == {LOAD: "create"}
+    assert (many.carry(), count_tasks(world)) == ({f"job {LOAD}": ("done", "finished")}, 2)
+
+
+@pytest.mark.parametrize(("fate", "status"), [("TASK_FINISHED", "done"), ("TASK_FAILED", "failed")])
+def test_the_record_of_an_overlapping_run_counts_without_its_tasks(many, world, forget, fate, status):
+    many.texts, world.fate = one_off(), lambda _task: fate
+    many.plan()
+    slow = many.kept
+    many.apply()
+    forget()
+    many.kept = slow
+    assert (many.carry()[f"job {LOAD}"][0], count_tasks(world)) == (status, 0)
+
+
+def test_an_overlapping_run_with_other_settings_is_not_taken_for_ours(many, world):
+    many.texts = one_off(command="ours")
+    world.fate = lambda task: "TASK_FINISHED" if "theirs" in str(task) else "TASK_FAILED"
+    many.plan()
+    slow, many.texts = many.kept, one_off(command="theirs")
+    many.apply()
+    many.kept = slow
+    assert (many.carry()[f"job {LOAD}"][0], count_tasks(world)) == ("failed", 4)
+
+
+@pytest.mark.parametrize(
+    ("state", "fate", "end"),
+    [
+        ("FINISHED", "TASK_FINISHED", "has finished"),
+        ("PENDING", "TASK_FINISHED", "its end is unknown"),
+        ("FINISHED", "TASK_FAILED", "has failed"),
+    ],
+)
+def test_a_run_by_hand_replaces_the_record_of_a_failure(many, world, run, forget, state, fate, end):
+    many.texts, world.fate = one_off(), lambda _task: "TASK_FAILED"
+    many.apply()
+    world.fate = lambda _task: fate
+    run("job", "create", f"--wait-until={state}", f"example/{LOAD}", "a.aurora")
+    world.turns()
+    forget()
+    assert many.plan()[LOAD][1].endswith(end)
+    assert (many.rows[0].state, many.rows[0].failed) == ("same", end == "has failed")
+
+
+def test_a_run_by_hand_keeps_a_success_and_says_if_it_cannot_record(many, world, run):
+    from aurora.client.exit_codes import Exit
+
+    def refuse(_records):
+        raise Exit(30, "no login")
+
+    many.texts, world.fate = one_off(), lambda _task: "TASK_FAILED"
+    many.apply()
+    many.store.write, world.fate = refuse, lambda _task: "TASK_FINISHED"
+    for warnings in (1, 0):
+        code, _out, err = run("job", "create", "--wait-until=FINISHED", f"example/{LOAD}", "a.aurora")
+        assert (code, err.count("run aurora.cluster.jobs within two days")) == (0, warnings), err
+        many.plan()
+
+
+@pytest.mark.parametrize("restored", ["FINISHED", "FAILED", "KILLED"])
+def test_a_newer_record_counts_before_restored_tasks(many, world, forget, restored):
+    """KILLED is a task of the recorded run itself, which was active in the backup."""
+    many.texts, world.fate = one_off(command="old"), lambda _task: "TASK_FINISHED"
+    many.apply()
+    backup = [*world.scheduler.store.tasks.values()]
+    forget()
+    many.texts = one_off(command="new")
+    many.apply()
+    backup = [*world.scheduler.store.tasks.values()] if restored == "KILLED" else backup
+    forget()
+    for task in backup:
+        world.scheduler.store.put(task["assignedTask"]["taskId"], {**task, "status": restored})
+    records = dict(many.records)
+    assert (many.apply(), many.rows[0].failed, many.records) == ({}, False, records)
+    assert many.rows[0].why.endswith("has finished")
+
+
+# --- `after` needs every instance ---------------------------------------------------------------------------------------
+
+TOTAL = "www-data/prod/total"
+
+
+@pytest.fixture
+def shards(many, world):
+    """Six shards, and a second step."""
+    total = service("total", instances=1).replace("Service(", "Job(after=['load'], ").replace("jobs =", "jobs +=")
+    many.texts, world.fate = {"a.aurora": one_off(instances=6)["a.aurora"] + total}, lambda _task: "TASK_FINISHED"
+    many.read()
+    return many
+
+
+def prune(world, *instances):
+    for name, task in [*world.scheduler.store.tasks.items()]:
+        if task["assignedTask"]["instanceId"] in instances:
+            world.scheduler.store.delete(name)
+
+
+def test_after_refuses_shards_that_were_killed_in_the_queue(shards, world, run):
+    ok(run("job", "create", "--wait-until=FINISHED", f"example/{LOAD}", "a.aurora"))  # an earlier run does not count
+    for task in world.scheduler.store.tasks.values():
+        task["taskEvents"] = [{**event, "timestamp": event["timestamp"] - 5000} for event in task["taskEvents"]]
+    ok(run("job", "create", f"example/{LOAD}", "a.aurora"))
+    ok(run("job", "kill", f"example/{LOAD}/2-5", "--no-batching"))
+    world.turns()
+    code, _out, err = run("job", "create", f"example/{TOTAL}", "a.aurora")
+    assert (code, "instances [2-5]" in err, "--allow-missing-results" in err) == (4, True, True), err
+    state, why = shards.plan()[TOTAL]
+    assert (state, "instances [2-5]" in why, shards.records[LOAD]["end"]) == ("refused", True, "unknown"), why
+    assert run("job", "create", f"example/{TOTAL}", "a.aurora")[0] == 4
+    ok(run("job", "create", f"example/{TOTAL}", "a.aurora", "--allow-missing-results"))
+
+
+def test_the_option_passes_no_failure(shards, world, run):
+    world.fate = lambda _task: "TASK_FAILED"
+    run("job", "create", "--wait-until=FINISHED", f"example/{LOAD}", "a.aurora")
+    prune(world, 0)
+    assert run("job", "create", f"example/{TOTAL}", "a.aurora", "--allow-missing-results")[0] == 4
+
+
+@pytest.mark.parametrize(("pruned", "code", "said"), [(2, 4, "instances [2]"), (5, 0, "nor its number of instances")])
+def test_without_the_file_only_gaps_are_refused(shards, world, run, tmp_path, pruned, code, said):
+    ok(run("job", "create", "--wait-until=FINISHED", f"example/{LOAD}", "a.aurora"))
+    prune(world, pruned)
+    (tmp_path / "b.aurora").write_text(shards.texts["a.aurora"].replace("jobs +=", "jobs ="))
+    ended, _out, err = run("job", "create", f"example/{TOTAL}", "b.aurora")
+    assert (ended, said in err) == (code, True), err
+
+
+@pytest.mark.parametrize("flaw", [{}, {"instances": 5}, {"end": "unknown"}, {"digest": "other"}, {"newest": 1}])
+def test_only_a_whole_and_current_record_stands_for_pruned_shards(shards, world, run, flaw):
+    shards.only = [LOAD]
+    shards.apply()
+    prune(world, 0, 1)
+    shards.records[LOAD], shards.only = shards.records[LOAD] | flaw, []
+    records = dict(shards.records)
+    assert (shards.states() == {LOAD: "same", TOTAL: "create"}) is (not flaw)
+    shards.records.update(records)
+    assert run("job", "create", f"example/{TOTAL}", "a.aurora")[0] == (4 if flaw else 0)
+
+
+def test_a_pruned_failure_still_holds_the_next_step_back(shards, world):
+    shards.only = [LOAD]
+    world.fate = lambda task: "TASK_FINISHED" if task["assignedTask"]["instanceId"] else "TASK_FAILED"
+    shards.apply()
+    prune(world, 0)
+    shards.only = []
+    assert shards.plan()[TOTAL][1].endswith(f"because {LOAD} has failed")
+
+
+def test_added_instances_belong_to_the_same_run(shards, world, run, monkeypatch):
+    world.fate = lambda _task: "TASK_RUNNING"
+    ok(run("job", "create", "--wait-until=RUNNING", f"example/{LOAD}", "a.aurora"))
+    monkeypatch.setattr(time, "time", lambda now=time.time: now() + 60)
+    ok(run("job", "add", "--wait-until=RUNNING", f"example/{LOAD}/0", 1))
+    end_tasks(world, "TASK_FINISHED", range(7))
+    ok(run("job", "create", f"example/{TOTAL}", "a.aurora"))

@@ -4,57 +4,76 @@
 from typing import Any
 
 from ...common.states import KEY, TERMINAL
+from ..deploy import runs
 from ..exit_codes import FAILED, Exit, tell
-from ..job_files import same
-from .command import Command, Task, created, group_by_instance, instance_of, is_service, moment
+from ..job_files import describe, same
+from . import records
+from .command import Command, Task, created, instance_of, is_service, moment, spans
 
-ONE_LAUNCH = 1000  # milliseconds in which a scheduler creates the tasks of a job
-
-
-def list_last_run(tasks: list[Task]) -> list[Task]:
-    """Return the last task of each instance. An earlier run may have had more instances."""
-    launched = max((created(task) for task in tasks if not task.get("ancestorId")), default=0)
-    last = [history[-1] for history in group_by_instance(tasks).values()]
-    return [task for task in last if created(task) >= launched - ONE_LAUNCH]
+RUN_IT = "Run it with `aurora job create --wait-until FINISHED`"
+Job = dict[str, Any]
 
 
-def has_present_settings(command: Command, name: str, task: Task) -> bool | None:
+def load_job(command: Command, name: str) -> Job | None:
     """Return None if the job cannot be read from the command's file."""
-    from ..job_files import describe, job_text  # here, because most commands need no job schema
-
-    if name not in command.config("names"):
-        return None
     try:
-        job = describe.with_tier(command.config("load", name).data, command.api.call("getTierConfigs"))
+        return command.config("load", name).data if name in command.config("names") else None
     except Exit:  # it may need other bindings
         return None
-    return same.means(task["assignedTask"]["task"]["executorConfig"]["data"], job_text.text_of(job))
 
 
-def check_awaited(command: Command, job: dict[str, Any]) -> None:
-    from ..job_files import describe
+def refuse_unfinished(command: Command, job: Job, name: str, tasks: list[Task]) -> None:
+    for task in tasks:
+        if task["status"] != "FINISHED":
+            advice = f"{RUN_IT}, or take it out of `after`"
+            if job["service"] and task["status"] in TERMINAL:  # an old migration may refuse the newer data
+                advice += f". To undo the last update without it, run `aurora job revert {command.name}`"
+            state = f"its instance {instance_of(task)} is {task['status']}"
+            raise Exit(FAILED, f"Nothing has been changed: {name} must finish first, but {state}. {advice}")
 
+
+def refuse_missing(name: str, tasks: list[Task], awaited: Job | None) -> None:
+    """A task that is killed while it waits leaves no trace. Without the job's file, only gaps are visible."""
+    known = {*map(instance_of, tasks)}
+    if known and (missing := {*range(awaited["instances"] if awaited else max(known))} - known):
+        raise Exit(
+            FAILED,
+            f"Nothing has been changed: {name} must finish first, but the scheduler has no result of its instances "
+            f"{spans(missing)}. {RUN_IT}. The scheduler prunes a large batch after an hour. If you know that these "
+            "instances have finished, add --allow-missing-results, or allow_missing_results: true in aurora_job",
+        )
+
+
+def warn_about_version(command: Command, name: str, tasks: list[Task], awaited: Job | None) -> None:
+    """The scheduler forgets ended tasks, so their absence proves nothing."""
+    if tasks and not awaited:
+        since = f"{name} is in `after`, and has not run since {moment(created(tasks[0]))}"
+        unknown = "Its version cannot be checked, nor its number of instances"
+        tell(f"WARNING: {since}. {unknown}, because it cannot be read from {command.file}")
+        return
+    if tasks and awaited:
+        text = describe.executor_text(describe.with_tier(awaited, command.api.call("getTierConfigs")))
+        if same.means(tasks[0]["assignedTask"]["task"]["executorConfig"]["data"], text):
+            return
+    tell(f"WARNING: {name} is in `after`, but has not run with its present settings, as far as the scheduler remembers")
+
+
+def check_awaited(command: Command, job: Job) -> None:
     for path in describe.list_after(job):
         name, key = f"{command.cluster}/{path}", dict(zip(KEY, path.split("/"), strict=True))
-        tasks = list_last_run(command.tasks(key, "getTasksStatus"))
-        if any(map(is_service, tasks)):
+        known = command.tasks(key, "getTasksStatus")
+        if any(map(is_service, tasks := runs.list_last_run(known))):
             continue
-        for task in tasks:
-            if task["status"] != "FINISHED":
-                advice = "Run it with `aurora job create --wait-until FINISHED`, or take it out of `after`"
-                if job["service"] and task["status"] in TERMINAL:  # an old migration may refuse the newer data
-                    advice += f". To undo the last update without it, run `aurora job revert {command.name}`"
-                raise Exit(
-                    FAILED,
-                    f"Nothing has been changed: {name} must finish first, but its instance {instance_of(task)} is "
-                    f"{task['status']}. {advice}",
-                )
-        # The scheduler forgets ended tasks, so their absence proves nothing.
-        present = has_present_settings(command, name, tasks[0]) if tasks else False
-        if present is None:
-            since = f"{name} is in `after`, and has not run since {moment(created(tasks[0]))}"
-            tell(f"WARNING: {since}. Its version cannot be checked, because it cannot be read from {command.file}")
-        elif not present:
-            tell(
-                f"WARNING: {name} is in `after`, but has not run with its present settings, as far as the scheduler remembers"
+        awaited = load_job(command, name)
+        if "cron_schedule" in job and ("cron_schedule" in (awaited or ()) or command.find_cron(key)):
+            raise Exit(
+                FAILED,
+                f"Nothing has been changed: `after` names the cron job {name}, but nothing would order the runs of two "
+                "cron jobs. Make both steps processes of one SequentialTask, or take it out of `after`",
             )
+        if awaited and runs.proves_success(records.read_record(command.cluster, path), awaited, known):
+            continue
+        refuse_unfinished(command, job, name, tasks)
+        if not command.options.allow_missing_results:
+            refuse_missing(name, tasks, awaited)
+        warn_about_version(command, name, tasks, awaited)

@@ -169,6 +169,11 @@ class Command:
         loaded = loaded or (self.loaded if self.file else None)
         if not (loaded and loaded.hooks):
             return functools.partial(self.api.request, call)
+        if self.options.skip_hooks not in ("", "none"):
+            remedy = "Leave the option out, or set enable_hooks=False in the job"
+            raise Exit(
+                BAD_PARAMETER, f"Nothing has been changed: --skip-hooks cannot skip a job file's hooks. {remedy}"
+            )
         key = hooks.JobKey(self.cluster, *self.job.values())
         config = hooks.Config(loaded, key, lambda: self.configuration(loaded))
         known = {
@@ -210,8 +215,9 @@ class Command:
         jobs = self.api.call("getJobs", BAD_PARAMETER, **({"ownerRole": role} if role else {})).get("configs", [])
         return [job for job in jobs if job.get("cronSchedule")]
 
-    def find_cron(self) -> dict[str, Any] | None:
-        return next((job for job in self.crons(self.job["role"]) if job["key"] == self.job), None)
+    def find_cron(self, key: dict[str, str] | None = None) -> dict[str, Any] | None:
+        key = key or self.job
+        return next((job for job in self.crons(key["role"]) if job["key"] == key), None)
 
     def require_job(self) -> None:
         """Refuse a key of which the scheduler has neither tasks, even ended ones, nor a schedule."""

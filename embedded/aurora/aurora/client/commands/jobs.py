@@ -10,7 +10,7 @@ from ...common.states import KEY
 from ..clusters import clusters
 from ..exit_codes import BAD_PARAMETER, FAILED, TIMEOUT, Exit, tell, wait
 from ..job_files.packed_text import show_files
-from .awaited import check_awaited
+from . import stored
 from .command import ACTIVE, Command, Task, is_service, spans
 from .launches import Launch
 
@@ -25,6 +25,9 @@ def warn_about_sla(tasks: list[Task], doing: str) -> None:
 
 
 def create(command: Command) -> None:
+    from . import records  # here, because most commands need no job schema
+    from .awaited import check_awaited
+
     loaded = command.read()
     if "cron_schedule" in loaded.data:
         raise Exit(FAILED, 'Cron jobs may only be scheduled with "aurora cron schedule" command')
@@ -35,7 +38,8 @@ def create(command: Command) -> None:
     command.api.accept(call(description=description), FAILED)
     page = command.api.page(*command.job.values())
     command.open(page)
-    launch.watch(description["taskConfig"]["isService"])
+    with records.renewing(launch):
+        launch.watch(description["taskConfig"]["isService"])
     if not command.tasks(limit=1):
         raise Exit(
             FAILED, f"Error occurred while creating job {command.name}: the scheduler reports no tasks for the job"
@@ -49,6 +53,7 @@ def add(command: Command) -> None:
         raise Exit(
             BAD_PARAMETER, f"{command.options.key} is not an active instance (expected CLUSTER/ROLE/ENV/NAME/INSTANCE)"
         )
+    stored.check_instances(command, [instance])
     warn_about_sla([*active.values()], "Adding")
     first, count = max(active) + 1, command.options.count
     key = {"jobKey": command.job, "instanceId": instance}

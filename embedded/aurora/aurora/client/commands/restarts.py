@@ -8,7 +8,7 @@ from typing import Any, NoReturn
 from ...common.states import TERMINAL, WAITING
 from ..exit_codes import BAD_PARAMETER, FAILED, Exit, tell
 from ..watch_time import RESTART_WATCH, find_least_watch, note_short_watch
-from . import failures
+from . import failures, stored
 from .command import Command, Task, group_by_instance, has_been, id_of, instance_of, is_service, spans
 from .jobs import json_of
 from .updates import members
@@ -120,6 +120,7 @@ def restart(command: Command) -> None:
         command.require_job()
         tell(f"No tasks to restart found for job {command.name}")
         return
+    stored.check_instances(command, instances)
     command.options.watch_secs = choose_watch(command, instances)
     Restart(command).run(instances)
     command.open(command.api.page(*command.job.values()))

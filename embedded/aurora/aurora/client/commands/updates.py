@@ -17,7 +17,6 @@ from ..exit_codes import BAD_PARAMETER, FAILED, TIMEOUT, UNKNOWN, Exit, tell
 from ..job_files import same
 from ..watch_time import note_long_update, note_short_update
 from . import failures, stalls
-from .awaited import check_awaited
 from .command import BRIEF, Command, Task, created, has_been, id_of, last_event, moment, parse, spans
 from .jobs import json_of
 from .terminal import make_safe
@@ -146,6 +145,8 @@ def key_of(command: Command) -> dict[str, Any]:
 
 
 def start(command: Command) -> None:
+    from .awaited import check_awaited  # here, because most commands need no job schema
+
     loaded = command.read()
     wanted = request(command, loaded)
     check_awaited(command, loaded.data)

@@ -17,7 +17,7 @@ from ...protocol.replies import is_ok, refusal, words
 from .. import _starts as starts
 from ..client import Api
 from ..commands import stalls
-from ..commands.command import ACTIVE, BRIEF, instance_of, last_event, spans
+from ..commands.command import ACTIVE, BRIEF, id_of, instance_of, last_event, spans
 from ..commands.updates import CLIENT_ID, ENDS, PAUSED
 from ..commands.updates import GOING as UPDATING
 from ..exit_codes import NETWORK, TIMEOUT, Exit
@@ -53,6 +53,10 @@ def find_failure(tasks: list[Plain], since: int, service: bool = False) -> Plain
 def describe_failure(task: Plain) -> str:
     host, why = task["assignedTask"].get("slaveHost"), summarize_reason(task) or "no reason given"
     return f"instance {instance_of(task)} {task['status']}{f' on {host}' if host else ''}: {why}"
+
+
+def executor_text(config: Plain) -> str:
+    return config.get("executorConfig", {}).get("data", "")
 
 
 def join_reasons(*reasons: str) -> str:
@@ -102,6 +106,8 @@ class Carrier:
                 self.mark(name, DONE, "scheduled")
             elif step["state"] == AWAIT:
                 self.mark(name, GOING, "still running")
+            elif "once" in step and self.join_other_run(name, step):
+                return
             elif step["state"] == "create":
                 self.create(step)
                 self.mark(name, GOING, "created")
@@ -124,14 +130,33 @@ class Carrier:
         else:
             self.mark(name, DONE, "set")
 
+    def join_other_run(self, name: str, step: Plain) -> bool:
+        """Take the result of a one-off job that somebody has started with the same settings since the plan, if there is one."""
+        key, planned = step["key"], step["once"]
+        record = self.store.read().get(key, {})
+        ids = [*map(id_of, self.fetch_tasks([key])[key])]  # last, so that no job can start and end before createJob
+        for task in self.api.call("getTasksStatus", query={"taskIds": ids}).get("tasks", []) if ids else []:
+            if not same.means(
+                executor_text(task["assignedTask"]["task"]), executor_text(step["description"]["taskConfig"])
+            ):
+                self.progress[name].setdefault("old", []).append(id_of(task))
+        if {*ids} - {*self.progress[name].get("old", [])}:
+            self.mark(name, GOING, "started by another run")
+        elif record.get("digest") == planned["digest"] and record["started"] != planned["started"]:
+            is_done = record["end"] == runs.FINISHED and record["instances"] >= step["description"]["instanceCount"]
+            self.mark(name, DONE if is_done else FAILED, f"in another run, it {runs.describe(record)}")
+        else:
+            return False
+        return True
+
     def create(self, step: Plain) -> None:
         try:
             self.api.call("createJob", description=step["description"])
         except Exit:
             # An earlier attempt may have done it, whose answer was lost, or somebody else has.
             groups = self.api.call("getConfigSummary", job=key_of(step["key"])).get("summary", {}).get("groups", [])
-            new = step["description"]["taskConfig"]["executorConfig"]["data"]
-            if not groups or not all(same.means(g["config"]["executorConfig"]["data"], new) for g in groups):
+            new = executor_text(step["description"]["taskConfig"])
+            if not groups or not all(same.means(executor_text(group["config"]), new) for group in groups):
                 raise
 
     def record(self, name: str, tasks: list[Plain]) -> None:
@@ -139,7 +164,8 @@ class Carrier:
         step, at = self.steps[name], self.progress[name]
         if not (step.get("digest") and (tasks or "record" in at)):
             return
-        record = runs.make_record(step["digest"], tasks, at.get("record", {})) if tasks else at["record"]
+        count = step["description"]["instanceCount"]
+        record = runs.make_record(step["digest"], count, tasks, at.get("record", {})) if tasks else at["record"]
         # A task that is killed while it waits leaves no trace.
         if record["end"] in (runs.UNKNOWN, runs.PENDING) and all(task["status"] == "KILLED" for task in tasks):
             record = {**record, "end": runs.KILLED}
@@ -181,7 +207,7 @@ class Carrier:
 
     def fetch_tasks(self, keys: list[str]) -> dict[str, list[Plain]]:
         """Return the tasks of these jobs, without the tasks of earlier jobs with the same keys."""
-        old = {task for step in self.steps.values() for task in step.get("old", [])}
+        old = {task for step in [*self.steps.values(), *self.progress.values()] for task in step.get("old", [])}
         query, found = {"jobKeys": [*map(key_of, keys)]}, {key: list[Plain]() for key in keys}
         for task in self.api.call("getTasksWithoutConfigs", query=query).get("tasks", []) if keys else []:
             if task["assignedTask"]["taskId"] not in old:
@@ -246,7 +272,7 @@ class Carrier:
                 self.add_failure(name, failure)
 
     def watch_new(self, name: str, latest: dict[int, Plain], tasks: list[Plain]) -> None:
-        """Watch a job that was created. One that keeps crashing may wait for another job, so it gets the whole time limit."""
+        """Watch a new job. A crashing service may be waiting for another job, so it gets the whole time limit."""
         step, since = self.steps[name], self.progress[name].setdefault("running", {})
         count, must_finish = step["description"]["instanceCount"], step.get("must_finish", False)
         verdict = starts.judge_start(tasks, since, time.time(), must_finish)

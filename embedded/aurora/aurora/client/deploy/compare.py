@@ -38,8 +38,8 @@ class Seen(NamedTuple):
     updates: dict[str, Config]  # those under way: {"user", "config", "key"}
     ending: set[str]  # jobs of which all tasks are being killed
     troubles: dict[str, str]  # which active instances of a job are not healthy
-    interrupted: dict[str, set[int]]  # of jobs that others wait for: the instances whose last task was killed or lost
-    records: dict[str, Config]  # of runs.py, without those of the files' one-off jobs that the scheduler still knows
+    sound: dict[str, set[int]]  # of one-off jobs: the instances of the last run that are active or have finished
+    records: dict[str, Config]  # of runs.py, unless the scheduler knows as much of the job
 
 
 class Row(NamedTuple):
@@ -111,7 +111,10 @@ def recall(key: str, wanted: Wanted, record: Config) -> Row:
     if record["digest"] != wanted.digest:
         return Row(key, "job", CREATE, f"previously ran with different settings: {runs.describe(record)}")
     state = CREATE if record["end"] == runs.KILLED else SAME
-    return Row(key, "job", state, runs.describe(record), failed=record["end"] in (runs.FAILED, runs.PENDING))
+    why, count = runs.describe(record), wanted.description["instanceCount"]
+    if record["end"] == runs.FINISHED and record["instances"] < count:
+        why += f" with {record['instances']} of the {count} instances"
+    return Row(key, "job", state, why, failed=record["end"] in (runs.FAILED, runs.PENDING))
 
 
 def job(key: str, wanted: Wanted, seen: Seen) -> Row:

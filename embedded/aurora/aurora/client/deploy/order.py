@@ -4,8 +4,9 @@
 import graphlib
 from typing import Any
 
+from ..commands.command import spans
 from . import runs
-from .compare import REFUSED, SAME, Row, Seen, Wanted, frozen
+from .compare import REFUSED, SAME, Row, Seen, Wanted
 
 AWAIT = "await"  # the state of a step that only watches a job which an earlier run has created
 Plain = dict[str, Any]
@@ -31,14 +32,15 @@ class Order:
             self.refuse(key, f"the jobs wait for each other ({' -> '.join(circle)})")
         return self.sort_jobs({key: others for key, others in after.items() if key not in circle})
 
-    def is_incomplete(self, key: str) -> bool:
-        """Return whether an instance of an unchanged job neither runs nor has ended by itself."""
-        wanted = self.wanted[key]
+    def find_gap(self, key: str) -> str:
+        """Return why an unchanged job is no success, although it has not failed."""
+        count = self.wanted[key].description["instanceCount"]
         if record := self.seen.records.get(key):
-            return bool(record["instances"] < wanted.description["instanceCount"])
-        ended = {i for i, config in self.seen.ended.get(key, {}).items() if frozen(config) == frozen(wanted.config)}
-        ended -= self.seen.interrupted.get(key, set())
-        return bool({*range(wanted.description["instanceCount"])} - ended - {*self.seen.active.get(key, {})})
+            return (
+                "" if record["end"] == runs.FINISHED and record["instances"] >= count else f"{key} {self.rows[key].why}"
+            )
+        missing = {*range(count)} - self.seen.sound.get(key, set())
+        return f"instances {spans(missing)} of {key} are not known to have run to their end" if missing else ""
 
     def find_mistake(self, key: str, other: str, defined: set[str]) -> str:
         if other not in defined:
@@ -50,11 +52,8 @@ class Order:
         row = self.rows[other]
         if row.kind == "cron":
             return f"{other} is a cron job, which is never done"
-        if (row.kind, row.state, row.failed) == ("job", SAME, False):
-            if self.seen.records.get(other, {}).get("end") == runs.UNKNOWN:
-                return f"{other} {row.why}. Run it again with `aurora job create`, or take it out of `after`"
-            if self.is_incomplete(other):
-                return f"not all instances of {other} have run to their end. Run it again with `aurora job create`"
+        if (row.kind, row.state, row.failed) == ("job", SAME, False) and (gap := self.find_gap(other)):
+            return f"{gap}. Run it again with `aurora job create --wait-until FINISHED`, or take it out of `after`"
         return f"{other} is refused" if row.state == REFUSED else ""
 
     def link(self, key: str, other: str) -> None:

@@ -80,17 +80,25 @@ class Cluster:
         self.stored: dict[str, Plain] = {}  # the records of one-off jobs
         self.unwritten: dict[str, Plain] = {}  # newer records, from what the scheduler knows
         self.known: dict[str, list[Plain]] = {}  # all tasks of the files' one-off jobs
+        self.earlier: dict[str, list[Plain]] = {}  # the same, before the plan has read anything else
         self.obstacle = ""  # why this user cannot write records
 
-    def read_records(self, jobs: dict[str, Plain], removes: bool) -> dict[str, Plain]:
-        """Return the records that count, because the scheduler knows nothing of their jobs."""
-        keys = [key_of(key) for key, job in jobs.items() if is_one_off(job["data"])]
+    def fetch_one_offs(self, jobs: dict[str, Plain]) -> dict[str, list[Plain]]:
+        """Return all tasks of the files' one-off jobs."""
+        keys, found = [key_of(key) for key, job in jobs.items() if is_one_off(job["data"])], dict[str, list[Plain]]()
         for task in self.api.call("getTasksWithoutConfigs", query={"jobKeys": keys}).get("tasks", []) if keys else []:
-            self.known.setdefault(path_of(task["assignedTask"]["task"]["job"]), []).append(task)
-        if keys or removes:
+            found.setdefault(path_of(task["assignedTask"]["task"]["job"]), []).append(task)
+        return found
+
+    def read_records(self, jobs: dict[str, Plain], removes: bool) -> dict[str, Plain]:
+        """Return the records that count, because the scheduler knows less of their jobs, or nothing."""
+        if removes or any(is_one_off(job["data"]) for job in jobs.values()):
             self.stored, self.obstacle = self.store.read(), self.store.find_obstacle()
         if self.obstacle and not self.store.login:  # so that jobs_remove keeps the records
             self.stored = {key: record for key, record in self.stored.items() if key in jobs}
+        for key, tasks in self.fetch_one_offs(jobs).items():
+            if not runs.knows_more(self.stored.get(key, {}), tasks):
+                self.known[key] = tasks
         return {key: record for key, record in self.stored.items() if key not in self.known}
 
     def check_records(self, rows: list[compare.Row], wanted: dict[str, compare.Wanted]) -> list[compare.Row]:
@@ -101,8 +109,8 @@ class Cluster:
         for key in (
             row.key for row in rows if (row.kind, row.state) == ("job", compare.SAME) and row.key in self.known
         ):
-            old = self.stored.get(key, {})
-            if (record := runs.make_record(wanted[key].digest, self.known[key], old)) != old:
+            old, count = self.stored.get(key, {}), wanted[key].description["instanceCount"]
+            if (record := runs.make_record(wanted[key].digest, count, self.known[key], old)) != old:
                 self.unwritten[key] = record
         writing = {row.key for row in rows if (row.kind, row.state) == ("job", compare.CREATE)}
         writing |= {row.key for row in rows if row.state == compare.REMOVE and row.key in self.stored}
@@ -116,6 +124,7 @@ class Cluster:
 
     def look(self, jobs: dict[str, Plain], removes: bool = False) -> compare.Seen:
         """Return what the cluster has. Jobs are those of the files."""
+        self.earlier = self.fetch_one_offs(jobs)
         tasks = by_job(self.api.call("getTasksStatus", query={"statuses": ACTIVE}).get("tasks", []))
         ending = {key for key, mine in tasks.items() if all(task["status"] == "KILLING" for task in mine.values())}
         crons = {
@@ -128,22 +137,10 @@ class Cluster:
         for key in jobs:
             self.latest.update(map(id_of, (ended.get(key, {}) | tasks.get(key, {})).values()))
         troubles = self.find_troubles({key: mine for key, mine in tasks.items() if key in jobs})
-        updates, interrupted = self.updates(jobs), self.find_interrupted(jobs, ended)
-        records = self.read_records(jobs, removes)
-        return compare.Seen(
-            configs(tasks), configs(ended), failed, crons, updates, ending, troubles, interrupted, records
-        )
-
-    def find_interrupted(self, jobs: dict[str, Plain], ended: dict[str, dict[int, Plain]]) -> dict[str, set[int]]:
-        """An earlier success does not count for a migration that somebody has started again and stopped half way."""
-        awaited = {key for job in jobs.values() for key in describe.list_after(job["data"]) if key in ended}
-        if not awaited:
-            return {}
-        query = {"jobKeys": [key_of(key) for key in sorted(awaited)]}
-        last = by_job(self.api.call("getTasksWithoutConfigs", query=query).get("tasks", []))
-        return {
-            key: {i for i, task in mine.items() if task["status"] in ("KILLED", "LOST")} for key, mine in last.items()
-        }
+        updates, records, sound = self.updates(jobs), self.read_records(jobs, removes), {}
+        for key, known in self.known.items():
+            sound[key] = {instance_of(t) for t in runs.list_last_run(known) if t["status"] in (*ACTIVE, "FINISHED")}
+        return compare.Seen(configs(tasks), configs(ended), failed, crons, updates, ending, troubles, sound, records)
 
     def find_troubles(self, tasks: dict[str, dict[int, Plain]]) -> dict[str, str]:
         now = time.time()
@@ -319,7 +316,11 @@ class Cluster:
     def make_call(self, row: compare.Row, wanted: compare.Wanted, data: Plain, seen: compare.Seen) -> Plain:
         """Return the arguments with which a job is created or updated."""
         if row.state == compare.CREATE or row.kind == "cron":
-            return {"description": wanted.description, "digest": wanted.digest}
+            step = {"description": wanted.description, "digest": wanted.digest}
+            if row.kind == "job":  # what apply.py needs to notice another run's start
+                step["once"] = {"digest": wanted.digest, "started": self.stored.get(row.key, {}).get("started")}
+                step["old"] = [*map(id_of, self.earlier.get(row.key, []))]
+            return step
         begun = {"update": seen.updates[row.key]["key"]} if row.key in seen.updates else {}
         return {"request": self.request(wanted, data), **begun}
 
@@ -370,7 +371,8 @@ class Cluster:
 
     def list_old_tasks(self, steps: Plain) -> None:
         """Give each job that is created the ids of the ended tasks with its key. They say nothing about the new job."""
-        keys = [key_of(key) for key, step in steps.items() if "description" in step and step["kind"] != "cron"]
+        watched = (key for key, step in steps.items() if "description" in step and "old" not in step)
+        keys = [key_of(key) for key in watched if steps[key]["kind"] != "cron"]
         query = {"jobKeys": keys, "statuses": [*TERMINAL]}
         for task in self.api.call("getTasksWithoutConfigs", query=query).get("tasks", []) if keys else []:
             step = steps[path_of(task["assignedTask"]["task"]["job"])]

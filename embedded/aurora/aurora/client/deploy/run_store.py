@@ -26,7 +26,8 @@ Plain = dict[str, Any]
 class RunStore:
     """login is NAME:PASSWORD in a secured cluster."""
 
-    def __init__(self, cluster: str, login: str = "") -> None:
+    def __init__(self, cluster: str, login: str = "", patience: int = ANSWER) -> None:
+        self.patience = patience  # seconds to connect
         self.hosts, election = find_zookeeper(find_entry(cluster))
         self.root, self.login = election.rstrip("/") + SUFFIX, login if self.hosts else ""
 
@@ -38,7 +39,7 @@ class RunStore:
         logging.getLogger("kazoo").setLevel(logging.CRITICAL)
         what = f"Cannot use the records of one-off jobs in {self.root}"
         try:
-            zk = zookeeper.connect(self.hosts, self.login, wait=ANSWER)
+            zk = zookeeper.connect(self.hosts, self.login, wait=self.patience)
             try:
                 yield zk
             finally:

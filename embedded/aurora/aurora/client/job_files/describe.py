@@ -82,12 +82,15 @@ def check_archives(job: dict[str, Any]) -> None:
             raise JobError(f"Unpack in process {process['name']}: {error}") from None
 
 
+def executor_text(job: dict[str, Any]) -> str:
+    return text_of(job) if job["executor_config"]["name"] == EXECUTOR else job["executor_config"]["data"]
+
+
 def configuration(job: dict[str, Any], ports: list[str], images: str | None = None) -> dict[str, Any]:
     """The JobConfiguration of a whole job, defaults included. ports are those that the scheduler has to choose; images is how
     the cluster runs them (images.py)."""
     check_archives(job)
     executor, owner = job["executor_config"], describe_owner()
-    data = text_of(job) if executor["name"] == EXECUTOR else executor["data"]
     task: dict[str, Any] = {
         "job": key_of(job),
         "owner": owner,
@@ -102,7 +105,7 @@ def configuration(job: dict[str, Any], ports: list[str], images: str | None = No
         "metadata": job["metadata"],
         "container": told(job.get("container"), images),
         "resources": resources(job["task"]["resources"], ports),
-        "executorConfig": {"name": executor["name"], "data": data},
+        "executorConfig": {"name": executor["name"], "data": executor_text(job)},
     }
     if policy := job.get("partition_policy"):
         task["partitionPolicy"] = camel(policy)
