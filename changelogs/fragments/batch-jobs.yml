@@ -1,10 +1,12 @@
 ---
 breaking_changes:
   - >-
-    ``after`` needs a result of every instance, so that a second step no longer runs on two of six shards. The client and ``aurora_job`` refuse, and name the missing instances.
+    ``after`` needs a result of every instance, so that a second step no longer runs on two of six shards.
+    The client and ``aurora_job`` refuse, and name the missing instances.
     The scheduler prunes a large batch after an hour. If you know that it has finished, add ``--allow-missing-results``, or ``allow_missing_results: true``.
   - >-
-    ``cron start``, ``job add`` and ``job restart`` refuse ``--bind``, unless ``--config`` gives the stored job with these values. They ignored it, so a backfill ran the wrong day.
+    ``cron start``, ``job add`` and ``job restart`` refuse ``--bind``, unless ``--config`` gives the stored job with these values.
+    They ignored it, so a backfill ran the wrong day.
     For a backfill, create a one-off job for each day, as ``docs/batch.md`` shows. To change a service, run ``update start``. Otherwise leave out ``--bind``.
   - >-
     ``cron schedule`` obeys ``after`` as ``job create`` does, and refuses an ``after`` that names a cron job, because nothing would order their runs.

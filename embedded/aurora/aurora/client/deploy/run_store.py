@@ -47,7 +47,7 @@ class RunStore:
                 zk.close()
         except NoAuthError:
             raise Exit(AUTH, f"{what}: {NO_LOGIN}") from None
-        except (KazooTimeoutError, KazooException):
+        except (KazooTimeoutError, KazooException, ValueError):  # ValueError is for a malformed address
             raise Exit(NETWORK, f"{what}: ZooKeeper at {self.hosts} is not responding") from None
 
     def read(self) -> dict[str, Plain]:
