@@ -6,9 +6,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from ansible.utils.display import Display
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Action
-from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.output import is_ansibles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.output import show_lines
 
 
 class ActionModule(Action):
@@ -19,9 +18,4 @@ class ActionModule(Action):
         result = super().run(tmp, task_vars)
         _checked, given = self.validate_argument_spec({"lines": {"type": "raw", "required": True}})
         lines = given["lines"].splitlines() if isinstance(given["lines"], str) else list(map(str, given["lines"]))
-        result.update(changed=False, msg=lines)
-        if is_ansibles():
-            Display().display("\n".join(["", *lines]))
-        else:
-            result["_ansible_verbose_always"] = True
-        return result
+        return {**result, **show_lines(lines)}

@@ -6,7 +6,8 @@ from __future__ import annotations
 
 import datetime
 import os
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from typing import Any
 
 from ansible.errors import AnsibleError
@@ -117,44 +118,56 @@ def _read_dates(content: str) -> dict[str, int]:
     return {"expires": end, "lifetime": end - start}
 
 
-def balancer_certificates(
+def _read_sources(hostvars: Any, groups: Groups, machine: str) -> dict[str, Any]:
+    """Return where each certificate of a balancer comes from, by name. The default certificate is first."""
+    has_https = machine in groups.get(GROUP, []) and not is_local(hostvars[machine])
+    given = read(hostvars[machine], CERTIFICATES) if has_https else {}
+    return dict(sorted((normalize_name(name), source) for name, source in given.items()))
+
+
+@contextmanager
+def _name_variable(machine: str) -> Iterator[None]:
+    try:
+        yield
+    except (OSError, ValueError) as error:
+        raise InvalidValueError(f"host {machine}: {CERTIFICATES}: {error}") from None
+
+
+def issue_certificate(
     hostvars: Any, groups: Groups, own_names: list[str], directory: str, aliases: Sequence[str] = ()
-) -> list[dict[str, Any]]:
-    """The filter _balancer_certificates: return name, path, content and dates of each certificate of a balancer, the default certificate first.
+) -> None:
+    """Create or renew the one certificate that a balancer gets from the cluster's authority, if it needs one.
 
     own_names: the names and addresses of the machine, its inventory name first. directory: the cluster's secrets. aliases: its other names.
     """
     machine = own_names[0]
-    has_https = machine in groups.get(GROUP, []) and not is_local(hostvars[machine])
-    given = read(hostvars[machine], CERTIFICATES) if has_https else {}
-    try:
-        sources = dict(sorted((normalize_name(name), source) for name, source in given.items()))
-        issued = [name for name, source in sources.items() if source == AUTHORITY]
-        contents = {
-            name: load_certificate(name, source, get_loader(hostvars))[0]
-            for name, source in sources.items()
-            if name not in issued
-        }
-        if issued:
-            others = [*own_names, *(route["host"] for route in cluster_routes(hostvars, groups) if not route["listen"])]
-            names = [name for name in dict.fromkeys(issued + others * (ANY_HOST in issued)) if name != ANY_HOST]
-            store = Secrets(directory, encrypt=read(hostvars[machine], vault.SETTING))
-            store.review_vault()
-            certificate, key = store.certificate(f"{machine}.balancer", names, aliases if ANY_HOST in issued else ())
-            if not certificate or not key:
-                raise ValueError(f"{directory} has no ca.key to sign a certificate: specify certificate files instead")
-            contents.update(dict.fromkeys(issued, certificate + key))
-    except (OSError, ValueError) as error:
-        raise InvalidValueError(f"host {machine}: {CERTIFICATES}: {error}") from None
-    return [
-        {
-            "name": name,
-            "path": FILE.format(name.replace("*", "_")),
-            "content": contents[name],
-            **_read_dates(contents[name]),
-        }
-        for name in sources
-    ]
+    with _name_variable(machine):
+        issued = [name for name, source in _read_sources(hostvars, groups, machine).items() if source == AUTHORITY]
+        if not issued:
+            return
+        others = [*own_names, *(route["host"] for route in cluster_routes(hostvars, groups) if not route["listen"])]
+        names = [name for name in dict.fromkeys(issued + others * (ANY_HOST in issued)) if name != ANY_HOST]
+        store = Secrets(directory, encrypt=read(hostvars[machine], vault.SETTING))
+        store.review_vault()
+        if not all(store.certificate(f"{machine}.balancer", names, aliases if ANY_HOST in issued else ())):
+            raise ValueError(f"{directory} has no ca.key to sign a certificate: specify certificate files instead")
+
+
+def balancer_certificates(hostvars: Any, groups: Groups, machine: str, directory: str) -> list[dict[str, Any]]:
+    """The filter _balancer_certificates: return name, path, content and dates of each certificate of a balancer, the default certificate first.
+
+    Before issue_certificate has run, a certificate of the authority is empty, and has no dates. A draft of the configuration needs neither.
+    """
+    found = []
+    with _name_variable(machine):
+        for name, source in _read_sources(hostvars, groups, machine).items():
+            if source == AUTHORITY:
+                content = "".join(Secrets(directory).read_certificate(f"{machine}.balancer"))
+            else:
+                content = load_certificate(name, source, get_loader(hostvars))[0]
+            dates = _read_dates(content) if content else {}
+            found.append({"name": name, "path": FILE.format(name.replace("*", "_")), "content": content, **dates})
+    return found
 
 
 def _offered_ports(agent: Mapping[str, Any]) -> list[tuple[int, int]]:

@@ -134,8 +134,8 @@ def choose_directory(directory: str, only_looks: bool) -> str:
 
 
 def list_witnesses(hostvars: Any, groups: Groups, source: Mapping[str, Any]) -> list[str]:
-    """The filter _secret_witnesses: return the machines that have yet to be asked. source is _common_secrets_source."""
-    # In a user's own playbook, no preflight comes before a role's first change, and this is each role's first filter.
+    """Return the machines that have yet to be asked. source is _common_secrets_source."""
+    # In a user's own playbook, no preflight comes before a role's first change, and this is each role's first step.
     if too_old := core_problem():
         raise AnsibleError(too_old)
     known = Witnesses(hostvars, groups)
@@ -262,7 +262,7 @@ def list_team_writers(configured: Collection[str], tags: Collection[str], skippe
 def list_unasked_for_teams(
     hostvars: Any, groups: Groups, writers: Collection[str], only_for: str = "", own: Mapping[str, Any] | None = None
 ) -> list[str]:
-    """The filter _team_witnesses: return the machines that have yet to be asked. own: the teams' variables, as the task of only_for sees them."""
+    """Return the machines that have yet to be asked. own: the teams' variables, as the task of only_for sees them."""
     known = Witnesses(hostvars, groups)
     if not team_passwords.find_wanted(known.choose_team_variables(only_for, own), writers):
         return []
@@ -278,7 +278,7 @@ def compare_teams(
     only_for: str = "",
     own: Mapping[str, Any] | None = None,
 ) -> str:
-    """The filter _compare_teams: return why this controller must not write the files of the components in writers, or ""."""
+    """Return why this controller must not write the files of the components in writers, or ""."""
     known, store = Witnesses(hostvars, groups, asked), Secrets(source["directory"], source["given"])
     variables = known.choose_team_variables(only_for, own)
     try:

@@ -16,7 +16,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look.secret_marks 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure, unfinished
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import PASSWORDS, Secrets
 
-DEPLOYED = "_common_passwords"  # see roles/_common/tasks/security/plan_rotation.yml
+DEPLOYED = "_common_passwords"  # see playbooks/rotate.yml
 KEPT = "passwords-{}.old"  # a directory among the secrets, named after the set of passwords
 READ_ONLY = (
     "{} (aurora_cluster_secrets_directory) is read-only. Run this where the new passwords can be written and kept."
@@ -40,10 +40,18 @@ class RotatedSecrets(Secrets):
             self.password(name)
 
 
+def list_generated(groups: Mapping[str, list[str]], given: Mapping[str, str]) -> list[str]:
+    """Return the passwords that `rotate` generates again. given is aurora_cluster_secrets."""
+    kept = {"executors", *given}  # running tasks log in as executors
+    if not groups.get("zookeeper"):  # the nodes of another inventory's ZooKeeper cannot get other passwords
+        kept.update(name for name in PASSWORDS if name.startswith("zookeeper_"))
+    return [name for name in PASSWORDS if name not in kept]
+
+
 def plan_rotation(
     hostvars: Any, hosts: list[str], source: Mapping[str, Any], generated: list[str], differs: bool, over_tasks: bool
 ) -> dict[str, Any]:
-    """The filter _plan_rotation: return `renew`, the passwords to generate, `changed`, the passwords that differ afterwards, and the `files` that record this.
+    """Return `renew`, the passwords to generate, `differing`, the passwords that differ afterwards, and the `files` that record this.
 
     generated: the passwords that rotate may generate. differs: whether the controller's secrets differ from the deployed secrets.
     """
@@ -70,12 +78,12 @@ def plan_rotation(
     files = unfinished.describe_record("rotate", {"rotate_over_tasks": over_tasks}, set=first, old=old)
     files[FORMER] = {"content": "\n".join(sorted(retired)) + "\n", "owner": "root", "group": "root", "mode": "0600"}
     kept = KEPT.format(identity if is_old_set else first)
-    rotation = {"renew": renew, "changed": changed, "files": files, "kept": kept, "directory": store.directory}
+    rotation = {"renew": renew, "differing": changed, "files": files, "kept": kept, "directory": store.directory}
     return {**rotation, "refusals": [READ_ONLY.format(store.directory)] if renew and not store.is_writable() else []}
 
 
-def replace_passwords(rotation: Mapping[str, Any], options: Mapping[str, Any]) -> list[str]:
-    """The filter _replace_passwords: generate the new passwords, and return their names. options: those of the lookup secrets."""
+def replace_passwords(rotation: Mapping[str, Any], options: Mapping[str, Any]) -> None:
+    """Generate the new passwords. options: those of the lookup secrets."""
     store = RotatedSecrets(options["directory"], options["given"], options["encrypt"])
     try:
         store.replace_passwords(rotation["renew"], rotation["kept"])
@@ -83,14 +91,13 @@ def replace_passwords(rotation: Mapping[str, Any], options: Mapping[str, Any]) -
         raise AnsibleError(
             f"Cannot replace the passwords in {store.directory}: {error}. Correct that, and run this again."
         ) from error
-    return list(rotation["renew"])
 
 
 def describe_rotation(rotation: Mapping[str, Any], check_mode: bool) -> list[str]:
-    """The filter _describe_rotation: return the last lines of the run."""
-    same = [name for name in PASSWORDS if name not in rotation["changed"]]
+    """Return the last lines of the run."""
+    same = [name for name in PASSWORDS if name not in rotation["differing"]]
     heading = "Passwords that would change" if check_mode else "Changed passwords"
-    lines = [f"{heading}: {', '.join(rotation['changed']) or 'none'}. Unchanged: {', '.join(same) or 'none'}."]
+    lines = [f"{heading}: {', '.join(rotation['differing']) or 'none'}. Unchanged: {', '.join(same) or 'none'}."]
     if os.path.isdir(kept := os.path.join(rotation["directory"], rotation["kept"])):
         lines.append(f"If another cluster still uses the old passwords, {GET_BACK.format(kept)}.")
     return lines

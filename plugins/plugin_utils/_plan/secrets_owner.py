@@ -40,7 +40,7 @@ def describe_other_owner(hostvars: Any, groups: Groups, store: Secrets) -> str:
 
 
 def record_owner(hostvars: Any, groups: Groups, source: Mapping[str, Any]) -> bool:
-    """The filter _record_secrets_owner: return whether the directory has got its record. source is _common_secrets_source."""
+    """Return whether the directory has got its record. source is _common_secrets_source."""
     store = Secrets(source["directory"])
     with contextlib.suppress(OSError, ValueError):  # a read-only copy of the secrets must keep working
         if store.read_raw(OWNER) is None and (inventory := _find_inventory(hostvars, groups, store)):

@@ -26,6 +26,16 @@ def is_ansibles() -> bool:
     return not is_brief() and constants.DEFAULT_STDOUT_CALLBACK in (BRIEF, "default", "ansible.builtin.default")
 
 
+def show_lines(lines: list[str]) -> dict[str, object]:
+    """Show lines as they are, and return the result of the task. The callback brief shows each result that has `shown`."""
+    result: dict[str, object] = {"changed": False, "msg": lines, "shown": True}
+    if is_ansibles():
+        Display().display("\n".join(["", *lines]))
+    else:
+        result["_ansible_verbose_always"] = True
+    return result
+
+
 def show_progress(text: str) -> None:
     """Show text while a task runs. A program may parse the standard output of any other callback than brief and default."""
     Display().display(text, stderr=not (is_brief() or is_ansibles()))

@@ -133,7 +133,6 @@ __cluster_balancer_files:
     template_vars: *values
     group: cluster-balancer
   - "{{ __cluster_balancer_certificates | aurora.cluster._certificate_files('cluster-balancer') }}"
-__cluster_balancer_certificates: "{{ hostvars | aurora.cluster._balancer_certificates(groups, _common_certified.names, _common_secrets_directory,
-  _common_certified.aliases) }}"
+__cluster_balancer_certificates: "{{ hostvars | aurora.cluster._balancer_certificates(groups, inventory_hostname, _common_secrets_directory) }}"
 # The user's lines may contain passwords.
 __cluster_balancer_has_lines: "{{ ['global_lines', 'frontend_lines', 'backend_lines'] | map('extract', __cluster_balancer_values) is any }}"

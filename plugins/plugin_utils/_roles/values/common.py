@@ -8,7 +8,6 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import select_looks
-from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import PASSWORDS
 
 
 def list_unwanted_mesos_units(group_names: list[str]) -> list[str]:
@@ -34,14 +33,6 @@ def choose_zookeeper_logins(secrets: Mapping[str, str], announcing: str, group_n
     if "zookeeper" in group_names:
         logins["super"] = secrets["zookeeper_servers"]
     return logins
-
-
-def list_rotated_passwords(groups: Mapping[str, list[str]], given: Mapping[str, str]) -> list[str]:
-    """The filter _rotated_passwords: return the passwords that `rotate` generates again. given is aurora_cluster_secrets."""
-    kept = {"executors", *given}  # running tasks log in as executors
-    if not groups.get("zookeeper"):  # the nodes of another inventory's ZooKeeper cannot get other passwords
-        kept.update(name for name in PASSWORDS if name.startswith("zookeeper_"))
-    return [name for name in PASSWORDS if name not in kept]
 
 
 def is_deployed(facts: Mapping[str, Any], part: str) -> bool:

@@ -196,7 +196,11 @@ def test_preflight_refuses_executors_that_announce_nothing(checked):
 def test_a_balancer_gets_its_own_certificate_first_and_the_default_file_first(files):
     given = {"shop.example.org": f"{files}/shop.pem", "*": "authority"}
     variables = {"cluster_balancer_certificates": given, "cluster_balancer_routes": {"wiki/a": "a/b/c"}}
-    found = balancing_balancer.balancer_certificates(Hostvars(lb=variables), GROUPS, ["lb", "192.0.2.1"], str(files))
+    cluster, before = (Hostvars(lb=variables), GROUPS), sorted(files.iterdir())
+    assert balancing_balancer.balancer_certificates(*cluster, "lb", str(files))[0]["content"] == ""
+    assert sorted(files.iterdir()) == before, "the filter has written"
+    balancing_balancer.issue_certificate(*cluster, ["lb", "192.0.2.1"], str(files))
+    found = balancing_balancer.balancer_certificates(*cluster, "lb", str(files))
     names = [certificate_names(security_certificates.certificates(one["content"].encode())[0]) for one in found]
     assert names == [["lb", "192.0.2.1", "wiki"], ["shop.example.org"]]
     assert 0 < found[0]["expires"] - time.time() <= found[0]["lifetime"]

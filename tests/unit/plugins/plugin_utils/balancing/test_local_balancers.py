@@ -29,7 +29,7 @@ GROUPS = {"cluster_balancer": [*HOSTS], "aurora_cluster": [*HOSTS], "mesos_slave
 def test_a_local_balancer_follows_only_tcp_routes_and_gets_no_key():
     local, public = (balancer.watcher_settings(HOSTS, GROUPS, is_local, 10) for is_local in (True, False))
     assert (list(local["backends"]), list(public["backends"])) == (["route:db"], ["route:db", "route:shop"])
-    assert balancer.balancer_certificates(HOSTS, GROUPS, ["a"], "/nowhere") == []
+    assert balancer.balancer_certificates(HOSTS, GROUPS, "a", "/nowhere") == []
 
 
 def test_only_one_of_several_public_balancers_waits_before_it_stops():

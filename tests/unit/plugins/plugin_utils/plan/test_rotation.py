@@ -94,7 +94,7 @@ def test_any_part_of_the_old_set_is_replaced_and_the_new_part_stays(cluster, cou
         Path(cluster.store.path(name)).write_text(old[name])
     assert cluster.compare("rotate") == ""
     plan, new = cluster.rotate(), read_set(cluster.store)
-    assert plan["changed"] == GENERATED == [name for name in PASSWORDS if new[name] != old[name]]
+    assert plan["differing"] == GENERATED == [name for name in PASSWORDS if new[name] != old[name]]
     assert [name for name in PASSWORDS if new[name] != first[name]] == GENERATED[:count]
     assert unfinished.find_retired(cluster.answers) == ([], False)
     assert {file.name: file.read_text() for file in Path(cluster.store.directory).glob("*.old/*")} == {
@@ -106,7 +106,7 @@ def test_a_file_that_was_deleted_after_the_record_is_not_the_users_change(cluste
     old = read_set(cluster.store)
     cluster.record()
     Path(cluster.store.path("operator")).unlink()
-    assert cluster.rotate()["changed"] == GENERATED
+    assert cluster.rotate()["differing"] == GENERATED
     assert set(old.values()) & set(read_set(cluster.store).values()) == {old["executors"]}
 
 
@@ -121,7 +121,7 @@ def test_only_the_users_change_is_installed_and_named(cluster):
 
 
 def test_a_new_authority_retires_no_password(cluster):
-    assert cluster.rotate(differs=True)["changed"] == []
+    assert cluster.rotate(differs=True)["differing"] == []
     assert unfinished.find_retired(cluster.answers) == ([], False)
 
 
@@ -189,3 +189,9 @@ def test_a_damaged_record_still_counts(tmp_path, monkeypatch):
     paths = {"rotate": str(tmp_path / "record"), "restore": str(tmp_path / "none")}
     monkeypatch.setattr(secret_marks, "UNFINISHED", paths)
     assert secret_marks.read_marks()["unfinished"] == {"rotate": {}}
+
+
+def test_rotate_keeps_given_passwords_and_those_of_a_foreign_zookeeper():
+    own = ["zookeeper_servers", "zookeeper_mesos", "zookeeper_aurora"]
+    assert rotation.list_generated({"zookeeper": ["one"]}, {}) == ["operator", "agent", "framework", *own]
+    assert rotation.list_generated({"zookeeper": []}, {"operator": "given"}) == ["agent", "framework"]

@@ -55,7 +55,7 @@ def test_standard_output_belongs_to_a_foreign_callback(monkeypatch, capsys, call
 
 
 def test_no_other_plugin_prints_by_itself():
-    """The action show asks for the callback too, and a warning always goes to standard error."""
+    """A warning always goes to standard error."""
     plugins = Path(output.__file__).parents[2]
     printing = {path.name for path in plugins.rglob("*.py") if "Display().display(" in path.read_text("utf-8")}
-    assert printing == {"output.py", "show.py", "warnings.py"}
+    assert printing == {"output.py", "warnings.py"}
