@@ -20,7 +20,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars
     evaluate_in_role,
     plain_variables,
 )
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks import find_look, find_look_at
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import default, role_of
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import TLS_PORT, may_have_proxy
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.shared import compute_once
@@ -150,7 +150,7 @@ def members(hosts: list[str], hostvars: Hostvars, component: str) -> list[dict[s
     variable, deployed_setting = next(iter(COMPONENTS[component].ports)), COMPONENTS[component].port_setting
     found = []
     for host in hosts:
-        facts = find_look(hostvars[host], component)
+        facts = find_look_at(hostvars, host, component)
         deployed = (facts.get("settings") or {}).get(deployed_setting) or ""
         ports = [int(setting(hostvars, {}, variable, host)), *([int(deployed)] if deployed.isdigit() else [])]
         member: dict[str, object] = {"host": host, "ports": list(dict.fromkeys(ports))}

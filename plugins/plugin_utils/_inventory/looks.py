@@ -35,3 +35,8 @@ def select_looks(facts: Mapping[str, Any]) -> dict[str, Any]:
 def find_look(variables: Mapping[str, Any], component: str) -> dict[str, Any]:
     """Return what this command has seen of a component on the machine with these variables, or {}."""
     return select_looks(variables.get("ansible_facts", {})).get(f"{PREFIX}{component}", {})
+
+
+def find_look_at(hostvars: Any, host: str, component: str) -> dict[str, Any]:
+    """Return the same for a host, without templating. In an action, Ansible would search all of the host's facts for templates."""
+    return find_look(hostvars.raw_get(host) if hasattr(hostvars, "raw_get") else hostvars[host], component)

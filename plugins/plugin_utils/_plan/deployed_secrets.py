@@ -81,13 +81,13 @@ class Witnesses:
         return {identity for host in hosts for identity in self.get_answer(host).get("former", [])}
 
     def get_answer(self, host: str) -> Mapping[str, Any]:
-        answer = self.asked.get(host) or self.hostvars[host].get("_common_machine") or {}
+        answer = self.asked.get(host) or raw(self.hostvars, host).get("_common_machine") or {}
         return answer.get("deployed_with") or {}
 
     def runs_open(self, only_for: str) -> bool:
         """Return whether daemons are deployed without passwords. A secured ensemble outweighs a machine that has come from elsewhere."""
         hosts = [only_for, *self.list_candidates()] if only_for else self.list_members((*ENSEMBLES, *AGENTS))
-        answers = (self.asked.get(host) or self.hostvars[host].get("_common_machine") or {} for host in hosts)
+        answers = (self.asked.get(host) or raw(self.hostvars, host).get("_common_machine") or {} for host in hosts)
         return not self.find_marks(ENSEMBLES) and any(SECURITY in (answer.get("lacking") or []) for answer in answers)
 
     def is_without_secrets(self, only_for: str) -> bool:
