@@ -1,12 +1,12 @@
 ---
-# A daemon's log is on its own machine. Five logs are enough, because most others give the same reason.
+# A daemon's log is on its own machine.
 - name: Read the logs of unresponsive daemons
   aurora.cluster.component_health:
     daemon: "{{ item.daemon }}"
     members: "{{ [item.host] | aurora.cluster.members(hostvars, item.daemon) }}"
     unit: "{{ item.unit }}"
     expectation: "{{ item.daemon }} on {{ item.host }}:"
-  loop: "{{ (__whole.members | default({}) | aurora.cluster._silent_daemons)[:5] }}"
+  loop: "{{ __aurora_cluster_health.silent | default([]) }}"
   loop_control: {label: "{{ item.daemon }} on {{ item.host }}"}
   delegate_to: "{{ item.host }}"
   register: __logs
@@ -18,8 +18,8 @@
 - name: Fail if the cluster is unhealthy
   ansible.builtin.fail:
     msg: |-
-      The cluster is still unhealthy after {{ __whole.waited | default(0) }} s:
-      {% for problem in __problems %}
+      The cluster is still unhealthy after {{ __aurora_cluster_health.waited | default(0) }} s:
+      {% for problem in __aurora_cluster_health.problems %}
       - {{ problem }}
       {% endfor %}
       {% for obstacles in [hostvars | aurora.cluster._describe_obstacles(groups)] | select %}

@@ -33,6 +33,11 @@ def complete_level(context: Context, written: str) -> str:
     return written or get_level({HELD_BACK: context.get(HELD_BACK, ())})
 
 
+def read_level(task_vars: Mapping[str, Any], templar: Any) -> Any:
+    """Return the level for an action. A variable of the play counts too."""
+    return templar.template(task_vars.get(LEVEL, "")) or get_level({HELD_BACK: task_vars.get(HELD_BACK, ())})
+
+
 def may_have_proxy(variables: Mapping[str, Any]) -> bool:
     """Return whether a scheduler has the proxy, unless its port is 0."""
     is_held_back = PROXY in variables.get(HELD_BACK, ()) and PROXY not in variables.get(KEPT, ())

@@ -86,8 +86,3 @@ def describe_failure(reconciled: Mapping[str, Any], cluster: str) -> str:
         f"The state was restored, but {problem}. An instance may run twice. "
         f"When aurora.cluster.status shows no fault, run aurora-admin reconcile_tasks --type=implicit {cluster}."
     )
-
-
-def remove_hosts(groups: Mapping[str, list[str]], gone: list[str]) -> dict[str, list[str]]:
-    """The filter _without_hosts: return the groups without the machines that are gone."""
-    return {name: [host for host in hosts if host not in gone] for name, hosts in groups.items()}

@@ -115,7 +115,7 @@ def judge_daemons(
 
 
 def warn_of_proxies(hostvars: Any, groups: Mapping) -> list[str]:
-    """The filter _warn_of_proxies: name each proxy whose check had no result. The check at the end of a run is newer than the look."""
+    """Name each proxy whose check had no result. The check at the end of a run is newer than the look."""
     warnings = []
     for host in groups.get("aurora_scheduler", []):
         variables = raw(hostvars, host)
@@ -163,7 +163,7 @@ def write_first_lines(name: str, state: Mapping[str, Any], verdict: Verdict) -> 
 
 
 def conclude_run(name: str, state: Mapping[str, Any], is_partial: bool) -> list[str]:
-    """The filter _conclude_run: return the first lines after verify has passed. A run that has asked only a part of the cluster has no verdict."""
+    """Return the first lines after verify has passed. A run that has asked only a part of the cluster has no verdict."""
     if is_partial:
         lines = [f"Warning: {line}" for line in list_symptoms(state)]
     else:

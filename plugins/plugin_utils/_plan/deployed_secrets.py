@@ -309,7 +309,7 @@ def describe_other_secrets(hostvars: Any, groups: Groups, host: str) -> str:
 
 
 def advise_keeping(hostvars: Any, groups: Groups, host: str) -> str:
-    """The filter _advise_keeping: return the advice after the run that has first deployed secrets, whichever run generated them."""
+    """Return the advice after the run that has first deployed secrets, whichever run generated them."""
     source, known = _read_source(hostvars[host]), Witnesses(hostvars, groups)
     members = known.list_candidates()
     is_first = members and all(known.get_answer(member).get("has_secrets") is False for member in members)
@@ -336,7 +336,7 @@ def find_finishing_obstacle(hostvars: Any, groups: Groups, playbook: str) -> str
 
 
 def describe_login(hostvars: Any, host: str) -> str:
-    """The filter _describe_login: return how to log in to the web interfaces, or "" if they need no login."""
+    """Return how to log in to the web interfaces, or "" if they need no login."""
     source = _read_source(hostvars[host])
     if source["level"] == "none":
         return ""

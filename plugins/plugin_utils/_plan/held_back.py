@@ -142,7 +142,7 @@ def describe_additions(hostvars: Any, rows: list[Row]) -> list[str]:
 
 
 def describe_new_proxy(hostvars: Any, groups: Groups) -> str:
-    """The filter _describe_new_proxy: return the advice after a run that has given running schedulers their proxy, or ""."""
+    """Return the advice after a run that has given running schedulers their proxy, or ""."""
     if not any(PROXY in _list_added(hostvars, host) for host in groups.get(SCHEDULER, [])):
         return ""
     return (
