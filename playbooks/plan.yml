@@ -20,11 +20,8 @@
   tags: [always]
   tasks:
     - name: Warn that site stops at an open cluster
-      aurora.cluster.show:
-        lines: "{{ __warnings }}"
-      vars:
-        __warnings: "{{ hostvars[groups['aurora_cluster'] | default([inventory_hostname]) | first] | aurora.cluster._warn_of_held_back }}"
-      when: __warnings | length > 0
+      aurora.cluster.cluster_plan: {step: conclude}
+      register: __aurora_cluster_conclusion
       run_once: true
 
     - name: Fail if there are pending changes
@@ -33,4 +30,4 @@
       run_once: true
       when:
         - "'plan_detailed_exitcode' | aurora.cluster._read"
-        - hostvars | aurora.cluster._has_pending_changes
+        - __aurora_cluster_conclusion.is_pending

@@ -9,12 +9,19 @@ from typing import Any
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, DAEMONS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.routes import cluster_routes
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Action
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import cluster_members, cluster_name, setting
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import (
+    cluster_members,
+    cluster_name,
+    setting,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.other_machines import list_looks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import read_level
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import verdict
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.summary import interfaces
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.deployed_secrets import advise_keeping, describe_login
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.deployed_secrets import (
+    advise_keeping,
+    describe_login,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.held_back import describe_new_proxy
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_of_plays import silent_daemons
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.asked import find_executor
@@ -61,7 +68,9 @@ class ActionModule(Action):
         if self._task.check_mode:
             return {"skipped": True}
         components = DAEMONS if options["components"] is None else options["components"]
-        groups = {name: [host for host in self.groups.get(name, []) if host not in options["gone"]] for name in components}
+        groups = {
+            name: [host for host in self.groups.get(name, []) if host not in options["gone"]] for name in components
+        }
         start = int(str(setting(self.hostvars, self.groups, START)))
         arguments = {
             "members": cluster_members(groups, self.hostvars),

@@ -13,6 +13,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoint
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import HELD_BACK, KEPT, LEVEL
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import held_back
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.deployed_secrets import list_team_writers
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import read_hosts_once
 
 Values = dict[str, Any]
 ANSWERS = "__aurora_cluster_answers"  # as an option, the result of a timeout would cause a deprecation warning
@@ -58,7 +59,8 @@ class ActionModule(Action):
 
     def decide(self, options: Values, task_vars: Values) -> Values:
         survey, results = options["survey"], task_vars[ANSWERS].get("results", [])
-        held = held_back.list_held_back(results, task_vars["hostvars"], survey["deployed"], survey["holds_level"])
+        hostvars = read_hosts_once(task_vars["hostvars"])
+        held = held_back.list_held_back(results, hostvars, survey["deployed"], survey["holds_level"])
         answers = held_back.index_answers(results)
         facts: dict[str, Values] = {}
         if held or task_vars.get(HELD_BACK):  # an earlier playbook of this command may have set it

@@ -60,6 +60,7 @@ SELECTIONS: dict[str, Callable[..., list[Any]]] = {
     "lock_holders": hosts_of_plays.lock_hosts,
     "outdated_firewalls": hosts_of_plays.list_firewalls_to_update,
     "outdated_hosts_files": hosts_of_plays.list_hosts_to_update,
+    "to_hold_back": hosts_of_plays.list_hosts_to_hold_back,
     "to_inspect": hosts_of_plays.list_hosts_to_inspect,
     "to_verify": hosts_of_plays.hosts_to_verify,
     "with_release": hosts_of_plays.list_hosts_with_release,

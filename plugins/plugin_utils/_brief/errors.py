@@ -11,7 +11,8 @@ from ansible.playbook.block import Block
 from ansible.playbook.task import Task
 from ansible_collections.aurora.cluster.plugins.plugin_utils._brief.reasons import is_in
 
-FAILS = {"ansible.builtin.fail", "ansible.legacy.fail", "fail", "aurora.cluster.cluster_secrets"}
+FAILS = {"ansible.builtin.fail", "ansible.legacy.fail", "fail"}
+FAILS |= {"aurora.cluster.cluster_secrets", "aurora.cluster.preflight"}  # they fail only to refuse a run
 SEE_ABOVE = "See the error above."  # of a rescue that only keeps its machine failed
 REFERS = "see the error above"
 

@@ -49,7 +49,7 @@ def find_dropped_addresses(admitted: str, files: Mapping[str, Mapping[str, str]]
 
 
 def writes_hosts(tags: Collection[str], skipped: Collection[str]) -> bool:
-    """The filter _writes_hosts: return whether site.yml reaches hosts.yml. A user's own tag may select all plays."""
+    """Return whether site.yml reaches hosts.yml. A user's own tag may select all plays."""
     return not set(tags) <= {"install", "preflight", "verify"} and {"hosts", *COMPONENTS}.isdisjoint(skipped)
 
 

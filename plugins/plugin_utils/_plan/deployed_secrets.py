@@ -226,7 +226,7 @@ def _describe_unreadable(store: Secrets, error: Exception) -> str:
 def compare_secrets(
     hostvars: Any, groups: Groups, source: Mapping[str, Any], asked: Iterable[Any] = (), only_for: str = ""
 ) -> str:
-    """The filter _compare_secrets: return why this controller must not change the cluster, or "".
+    """Return why this controller must not change the cluster, or "".
 
     asked: the witnesses' results.
     only_for: the task's machine, if each machine runs the check. Then only this machine and the witnesses are compared.
@@ -254,7 +254,7 @@ def compare_secrets(
 
 
 def list_team_writers(configured: Collection[str], tags: Collection[str], skipped: Collection[str]) -> list[str]:
-    """The filter _team_writers: return the components with the teams' passwords whose files a run writes. A user's own tag may select all plays."""
+    """Return the components with the teams' passwords whose files a run writes. A user's own tag may select all plays."""
     selected = tags if set(tags) <= SITE_TAGS else configured
     return [name for name in WITH_TEAMS if name in configured and name in selected and name not in skipped]
 

@@ -17,6 +17,8 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.looks im
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.other_machines import find_given
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import select_hosts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import COLLECTION
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import HELD_BACK
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.deployed_secrets import WITH_TEAMS, list_team_writers
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw, telling
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import PLAN
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import NEW
@@ -85,6 +87,16 @@ def list_hosts_to_inspect(
     if only_reachable:  # a machine with a full disk can take a login, but no module
         left_out |= {host for host in hosts if raw(hostvars, host).get("_common_machine", {}).get("problem")}
     return [host for host in hosts if host not in left_out]
+
+
+def list_hosts_to_hold_back(
+    hostvars: Any, groups: Mapping[str, list[str]], deploys: bool, brings: list[str]
+) -> list[str]:
+    """Return the cluster, unless the run is a whole site. That holds nothing back, but must forget what an earlier playbook has."""
+    machines, command = groups.get("aurora_cluster"), context.CLIARGS
+    deployed = list_team_writers(brings, command.get("tags") or ["all"], command.get("skip_tags") or [])
+    is_whole = deploys and command.get("subset") is None and len(deployed) == len(WITH_TEAMS)
+    return ["aurora_cluster"] if machines and (not is_whole or raw(hostvars, machines[0]).get(HELD_BACK)) else []
 
 
 def list_hosts_with_release(hostvars: Any, groups: Mapping[str, list[str]]) -> list[str]:

@@ -20,7 +20,7 @@ def select_rows(rows: Iterable[Mapping[str, Any]], **wanted: str | list[str]) ->
 
 
 def has_pending_changes(hostvars: Any) -> bool:
-    """The filter _has_pending_changes: tell whether site.yml would change a component, a hosts file, a firewall or a node exporter."""
+    """Return whether site.yml would change a component, a hosts file, a firewall or a node exporter."""
     plan = find_given(hostvars, hostvars, PLAN, {})
     if any(row["state"] in CHANGING for row in plan.get("rows", [])):
         return True

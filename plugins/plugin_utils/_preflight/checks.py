@@ -45,7 +45,10 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.variable
     check_names,
     check_role_variables,
 )
-from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import get_loader
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import (
+    find_task_variables,
+    get_loader,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import warn
 
 
@@ -55,7 +58,7 @@ def inventory_problems(hostvars, groups, chosen):
     groups = plain_groups(groups)
     meant = misspelt_groups(groups)
     groups.update({wanted: groups[name] for name, wanted in meant.items()})
-    imported = find_imported(hostvars)
+    imported = find_imported(hostvars, find_task_variables())
     hosts, names = plain_hosts(hostvars, groups, known, imported)
     unused = list_unused_options(known)
     hosts = {

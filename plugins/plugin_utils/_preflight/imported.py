@@ -13,7 +13,6 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import Known, effective_value
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.templates import GIVEN, LATE, refers_to
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
-from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import find_task_variables
 
 # With another value than the inventory's, these have no effect, or a daemon moves while its clients stay.
 INVENTORY_ONLY = {
@@ -31,9 +30,8 @@ def _is_same(one: Any, other: Any) -> bool:
         return False
 
 
-def find_imported(hostvars: Any) -> dict[str, Any]:
-    """Return the variables that the running task has and hostvars has not, without templating."""
-    own = find_task_variables()
+def find_imported(hostvars: Any, own: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the variables that a task has and hostvars has not, without templating. own: all variables of the task."""
     if "inventory_hostname" not in own:
         return {}
     inventory = hostvars.raw_get(own["inventory_hostname"])

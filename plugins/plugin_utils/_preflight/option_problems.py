@@ -27,8 +27,8 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.variable
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import warn
 
 
-def find_option_problems(hostvars: Any, groups: Mapping[str, list[str]]) -> list[str]:
-    """The filter _option_problems: return a line for each misspelt variable, and for each invalid option of this run's playbooks."""
+def find_option_problems(hostvars: Any, groups: Mapping[str, list[str]], task_vars: Mapping[str, Any]) -> list[str]:
+    """Return a line for each misspelt variable, and for each invalid option of this run's playbooks."""
     known, hosts = load_roles(), cluster_hosts(groups) or ["localhost"]
     options, problems, names = set(list_options(known)) - list_unused_options(known), Problems(hosts), {}
     options.update(f"mesos_slave_drain_{key}" for key in CAREFUL)  # the options of drain and remove
@@ -38,7 +38,7 @@ def find_option_problems(hostvars: Any, groups: Mapping[str, list[str]]) -> list
         for name, value in plain_variables(hostvars[host], given).items() if given else ():
             for problem in () if isinstance(value, Unresolved) else find_problems(name, value, known):
                 problems.add(problem, host)
-    imported = find_imported(hostvars)
+    imported = find_imported(hostvars, task_vars)
     check_paths(imported, known, problems)
     names[hosts[0]] += imported
     check_names(names, known, problems, Problems(hosts))

@@ -62,7 +62,7 @@ def test_a_playbook_without_preflight_warns_of_names_like_its_own_options(monkey
     for name, value in {"backup_keep_days": 30, "jobs_onyl": "x", "machines": {"a": 1}}.items():
         inventory.get_host("a").set_variable(name, value)
     hostvars = HostVars(inventory, VariableManager(loader=loader, inventory=inventory), loader)
-    assert option_problems.find_option_problems(hostvars, {"aurora_cluster": ["a"]}) == []
+    assert option_problems.find_option_problems(hostvars, {"aurora_cluster": ["a"]}, {}) == []
     assert warnings == ["backup_keep_days is not an option of any playbook: did you mean backup_keep?"]
 
 

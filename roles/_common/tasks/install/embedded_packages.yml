@@ -5,16 +5,7 @@
   register: _common_machine
 
 - name: Check the build machine
-  ansible.builtin.fail:
-    msg: |-
-      Nothing has been built. {{ inventory_hostname }} cannot build the packages:
-      {% for problem in _common_problems %}
-      - {{ problem }}
-      {% endfor %}
-      To use a different machine, set packages_build_machine to its name.
-  vars:
-    _common_problems: "{{ hostvars[inventory_hostname] | aurora.cluster._build_machine_problems }}"
-  when: _common_problems | length > 0
+  aurora.cluster.preflight: {step: builder}
 
 - name: Report that the packages would be built
   ansible.builtin.debug:
