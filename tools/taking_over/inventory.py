@@ -19,14 +19,6 @@ GROUPS = {
 }
 PACKAGES = {"directory": "{{ inventory_dir }}/packages"}
 # The first release has a source for each package.
-PACKAGE_OWNERS = (
-    "mesos_master",
-    "mesos_slave",
-    "mesos_slave_executor",
-    "aurora_scheduler",
-    "aurora_scheduler_mesos",
-    "devtools",
-)
 OF_ALL = {
     "aurora_cluster_name": "example",
     "aurora_cluster_provider": "local",
@@ -58,10 +50,3 @@ def write_inventory(file: Path, variables: dict[str, Any], groups: dict[str, lis
         },
     }
     file.write_text(json.dumps(inventory, indent=2), encoding="utf-8")
-
-
-def name_packages(one_source: bool) -> dict[str, Any]:
-    """Return the variables that name the directory of the packages."""
-    if one_source:
-        return {"aurora_cluster_packages": PACKAGES}
-    return {f"{owner}_package_source": PACKAGES for owner in PACKAGE_OWNERS}

@@ -23,18 +23,12 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look import (
 from ansible_collections.aurora.cluster.plugins.module_utils._look.answer import ask_daemon
 from ansible_collections.aurora.cluster.plugins.module_utils._look.data import list_their_data, state_of
 from ansible_collections.aurora.cluster.plugins.module_utils._look.mounts import see_mounts
-from ansible_collections.aurora.cluster.plugins.module_utils._look.parent_directories import OPEN, cut_off, left_wrong
+from ansible_collections.aurora.cluster.plugins.module_utils._look.parent_directories import cut_off
 from ansible_collections.aurora.cluster.plugins.module_utils._netrc import compare_netrc
 from ansible_collections.aurora.cluster.plugins.module_utils._ownership import Ownership, list_recorded_packages
 from ansible_collections.aurora.cluster.plugins.module_utils._stored.damage import judge_history
 from ansible_collections.aurora.cluster.plugins.module_utils._stored.history import History
 from ansible_collections.aurora.cluster.plugins.module_utils._stored.registration import read_registration
-
-
-def wrong_ways(run: look.Run, files: dict, others: dict) -> dict[str, str]:
-    """Return what differs of the directories on the way to a daemon's own, which are those of its files that hold nothing."""
-    directories = {path: rights for path, rights in files.items() if "sha256" not in rights}
-    return {path: look.file_difference(path, OPEN) for path in left_wrong(run, directories, others)}
 
 
 def list_changing(seen: dict) -> list[str]:
@@ -78,8 +72,6 @@ def _add_daemons(run: look.Run, params: dict, seen: dict) -> None:
     seen["daemons"] = {
         daemon["unit"]: look.daemon(run, daemon, daemon["packages"], daemon["archives"]) for daemon in params["daemons"]
     }
-    for daemon in params["daemons"]:
-        seen["daemons"][daemon["unit"]]["differs"].update(wrong_ways(run, daemon["files"], params.get("others", {})))
     paths = [path for owner in (*params["daemons"], params) for path in owner["files"]]
     seen["certificates"] = certificates.read_expiry(run, paths)
     expired = {path for path, end in seen["certificates"].items() if end < time.time()}
@@ -157,8 +149,7 @@ def list_warnings(run: look.Run, params: dict, seen: dict) -> list[str]:
                 f"{path} is no longer one of the role's files. It stays on the machine: remove it, but only after a run has rewritten {daemon['unit']}"
             )
     if params["component"] == "mesos_slave":
-        mended = [path for daemon in seen["daemons"].values() for path in daemon["differs"]]
-        warnings += [said for path in seen["directories"] for said in cut_off(path, mended)]
+        warnings += [said for path in seen["directories"] for said in cut_off(path)]
         warnings += _job_roles.find_copies(params["job_roles"] or {})
         warnings += _job_roles.find_sudo_users(run, params["job_roles"] or {})
     for name, paths in seen["damaged_packages"].items():

@@ -237,7 +237,7 @@ def backup_problems(
 
 
 def _tasks(reconciled: Mapping) -> str:
-    """Return a message on whether the tasks of the jobs run. An embedded scheduler before release 0.3 does not report that."""
+    """Return a message on whether the tasks of the jobs run."""
     if "waiting" not in reconciled:
         return "Aurora may take up to two minutes to restart the tasks."
     count, waiting = reconciled["tasks"], reconciled["waiting"]

@@ -153,7 +153,7 @@ def _describe_difference(store: Secrets, mark: secure.Mark) -> str:
         return "has other passwords, or aurora_cluster_secrets has"
     if mark.authority and store.data("ca.crt") is None:
         return "lacks the CA certificate, ca.crt"
-    if mark.authority and mark.authority not in store.identify_authority().values():
+    if mark.authority and mark.authority != store.identify_authority():
         return "has another CA certificate in ca.crt"
     return ""
 

@@ -23,7 +23,6 @@ def run(
     directories: dict | None = None,
     masked: list[str] = (),
     unwanted: list[str] = (),
-    others: dict | None = None,
     umask: int = -1,
     state: str = "present",
     **how,
@@ -31,7 +30,6 @@ def run(
     options = {
         "files": packed(files),
         "directories": directories or {},
-        "others": others or {},
         "masked": list(masked),
         "unwanted": list(unwanted),
         "state": state,

@@ -32,8 +32,8 @@ def answer(**marks):
     return {"_common_machine": {"deployed_with": {"marks": marks, "issuers": {}}}}
 
 
-def make_mark(store, kind="identity"):
-    return f"tls with the secrets {store.identity()}_{store.identify_authority()[kind]}"
+def make_mark(store):
+    return f"tls with the secrets {store.identity()}_{store.identify_authority()}"
 
 
 def test_the_marks_are_read_from_the_files_that_the_roles_write():
@@ -99,7 +99,7 @@ def test_each_difference_is_named_and_only_rotate_passes(store):
     assert "has another CA certificate" in compare(f"{mark}0")
     with open(store.path("ca.crt"), "a") as file:
         file.write("a comment\n")
-    assert compare(make_mark(store, "former_identity")) == ""
+    assert compare(mark) == ""
     os.unlink(store.path("ca.crt"))
     assert ("lacks the CA certificate" in compare(mark), compare(before_tls)) == (True, "")
 

@@ -88,23 +88,6 @@ def test_an_operation_changes_the_identity_that_names_it_and_no_other():
     assert [state(operation) for operation in ("", "resize", "reconfigure")] == ["refused", "refused", "restart"]
 
 
-def test_what_a_former_release_wrote_for_the_same_is_the_same():
-    item = {
-        "setting": "security",
-        "variable": "v",
-        "value": "tls with new",
-        "was": "tls with old",
-        "stake": "",
-        "change": "",
-    }
-
-    def state(deployed: str) -> str:
-        seen = member("mesos_master", settings={"security": deployed}, wanted={"programs": [], "identity": [item]})
-        return rows("mesos_master", a=seen)["a"][0]
-
-    assert [state(f"tls with {name}") for name in ("new", "old", "others")] == ["same", "same", "refused"]
-
-
 def test_a_member_s_number_stays():
     assert rows("zookeeper", a=member("zookeeper", member="7"))["a"] == ("refused", "")
     assert rows("zookeeper", a=member("zookeeper", member=""))["a"] == ("same", "")  # lost, and written anew
