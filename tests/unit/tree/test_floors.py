@@ -87,4 +87,5 @@ def test_preflight_is_not_a_library():
         "role_machine",
         "role_parameters",
         "role_place",
+        "senders",
     }

@@ -43,6 +43,7 @@
     own_names: "{{ _common_checked.questions.own_names | default(omit) }}"
     directories: "{{ _common_checked.questions.directories | default(omit) }}"
     proxies: "{{ _common_checked.questions.proxies | default(omit) }}"
+    peers: "{{ _common_checked.questions.peers | default(omit) }}"
   register: _common_machine
 
 - name: Check the machine, and gather facts about the member
