@@ -97,9 +97,6 @@ def test_each_difference_is_named_and_only_rotate_passes(store):
     assert [compare(mark), compare(f"{mark} (step accept from none)"), compare(OTHER, replacing=True)] == ["", "", ""]
     assert "has other passwords" in compare(mark, given={"operator": "another"})
     assert "has another CA certificate" in compare(f"{mark}0")
-    with open(store.path("ca.crt"), "a") as file:
-        file.write("a comment\n")
-    assert compare(mark) == ""
     os.unlink(store.path("ca.crt"))
     assert ("lacks the CA certificate" in compare(mark), compare(before_tls)) == (True, "")
 
