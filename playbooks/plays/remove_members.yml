@@ -34,7 +34,7 @@
 
     - name: Record the leader
       ansible.builtin.set_fact:
-        __aurora_cluster_source: "{{ __deployed | first if __got_asked is skipped else __got_asked.members | aurora.cluster._leaders | first }}"
+        __aurora_cluster_source: "{{ __deployed | first if __got_asked is skipped else __got_asked.leaders | first }}"
       run_once: true
 
     - name: Check that the remaining members are healthy

@@ -16,7 +16,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.balancer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rotation import replace_passwords
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.secrets_owner import record_owner
 
-MOST = 174  # This only falls. A subject with many filters needs an action (docs/architecture.md).
+MOST = 130  # This only falls. A subject with many filters needs an action (docs/architecture.md).
 WRITES = re.compile(
     r"\bos\.(chmod|chown|link|makedirs|mkdir|remove|rename|replace|rmdir|symlink|unlink)\(|\bshutil\.(copy|move|rmtree)"
     r"""|\.(mkdir|touch|unlink|write_bytes|write_text)\(|\bopen\(.*["'](r\+|[wax]\+?)b?["']"""
