@@ -51,7 +51,7 @@ class ActionModule(Action):
             operation=options["operation"],
             gone=options["gone"],
             recover=options["recover"],
-            writes_hosts=cut_off.writes_hosts(*tags) if options["tagged"] else options["writes_hosts"],
+            writes_hosts=options["writes_hosts"] and (not options["tagged"] or cut_off.writes_hosts(*tags)),
         )
         has_work = plan["to_do"] if options["changes"] is None else options["changes"]
         configured = plan["configured"] if options["planned"] and options["configures"] else []

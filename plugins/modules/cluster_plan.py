@@ -48,7 +48,7 @@ options:
     type: bool
     default: false
   tagged:
-    description: Whether the tags of C(site) decide in place of O(writes_hosts).
+    description: Whether O(writes_hosts) holds only if the tags of C(site) select that play.
     type: bool
     default: false
   planned:
