@@ -84,6 +84,7 @@ def test_the_balancers_are_added_up():
     assert (found.is_failing, found.summarize()) == (False, {"count": 60, "errors": 30, "median_ms": 30})
 
 
+@pytest.mark.beyond_core
 def test_a_user_who_tracks_the_same_counter_keeps_it(start, instance):
     lines = [
         "stick-table type ip size 10 store gpc(2),http_req_cnt",

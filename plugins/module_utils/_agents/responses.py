@@ -38,7 +38,7 @@ class Responses:
         return self.lasting_errors >= HANDFUL and self.lasting_errors > self.count / 2
 
     def summarize(self) -> dict[str, int | None]:
-        """median_ms is the lowest limit that half of the responses have kept, or None if there is none."""
+        """median_ms is the lowest limit that half of the responses have kept, or None without such a limit."""
         kept = [limit for limit, count in self.slower.items() if self.count and count <= self.count / 2]
         return {"count": self.count, "errors": self.errors, "median_ms": min(kept, default=None)}
 
