@@ -122,6 +122,18 @@ def test_the_proxy_and_the_balancers_reload_need_nothing_in_the_machines_tmp():
         assert not {"PrivateTmp", "TemporaryFileSystem"} & section.keys()
 
 
+def test_every_other_command_of_a_running_unit_starts_outside_its_private_tmp():
+    found = {}
+    for path in ROLES.glob("*/vars/**/*.yml"):
+        later = re.findall(r"^ *(?:Exec(?:Reload|Stop\w*)|exec_reload):(?: >-)?\s+(.*)", path.read_text(), re.MULTILINE)
+        if later and "cluster_balancer" not in path.parts:
+            found[path.relative_to(ROLES).parts[0]] = later
+    for role in ("aurora_scheduler", "mesos_master"):
+        user = f"--reuid={{{{ {role}_user }}}} --regid={{{{ {role}_group }}}}"
+        assert found.pop(role) == [f"-+/usr/bin/setpriv {user} --init-groups --no-new-privs"]
+    assert found == {}
+
+
 @pytest.mark.parametrize("ports", [["80", 8081], ["8000-9000", "31000-32000"], []])
 @pytest.mark.parametrize("security", ["none", "tls"])
 def test_a_secured_scheduler_is_public_only_by_its_own_port(ports, security):
