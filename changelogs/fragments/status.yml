@@ -6,3 +6,8 @@ minor_changes:
 bugfixes:
   - >-
     mesos_master, aurora_scheduler - after ``/tmp`` was emptied, a leader that ended did not leave the election, so the others waited for its session to expire.
+  - >-
+    cluster_monitoring - ``CronJobFailed`` also fires for a run that the next run kills, and with ``CANCEL_NEW`` for a run that lasts over a day.
+    If a job does that on purpose, silence the alert by its label ``aurora_job``. The alert no longer ends while no scheduler answers.
+  - cluster_monitoring - ``RouteHasNoInstance`` names the machine if only some balancers lack instances, and then does not silence ``RouteFailsRequests``.
+  - cluster_monitoring - a job's own metrics ``ALERTS`` and ``ALERTS_FOR_STATE`` get the prefix ``exported_``, because they could silence an alert.

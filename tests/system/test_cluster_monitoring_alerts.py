@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import re
 import subprocess
 from pathlib import Path
 
@@ -19,6 +20,7 @@ GOOD, BAD = (
 )
 INSTANCES = 'haproxy_backend_active_servers{machine="a", route="*"}'
 JOB = '{machine="a", role="shop", aurora_job="shop/prod/dump"}'
+GAP = "1x4 stale _x9 1x6"
 HEALTHY = {
     f"aurora_cron_scheduled{JOB}": 1,
     f"aurora_cron_last_run_failed{JOB}": "1x10 0x9",
@@ -239,7 +241,23 @@ def test_failing_requests_fire_only_if_they_last_and_no_other_alert_says_so(
             "CronJobFailed",
             {f"aurora_cron_last_run_failed{JOB}": "1 stale", f"aurora_cron_scheduled{JOB}": "1x9 stale _ 1x9"},
         ),
-        (None, {f"aurora_cron_last_run_failed{JOB}": "1x9 stale", f"aurora_cron_scheduled{JOB}": "1x9 stale"}),
+        # Then it has no leader for ten minutes.
+        (
+            "CronJobFailed",
+            {
+                f"aurora_cron_last_run_failed{JOB}": "1 stale",
+                f"aurora_cron_scheduled{JOB}": GAP,
+                "aurora_cron_jobs": GAP,
+            },
+        ),
+        (
+            None,
+            {
+                f"aurora_cron_last_run_failed{JOB}": "1x9 stale",
+                f"aurora_cron_scheduled{JOB}": "1x9 stale",
+                "aurora_cron_jobs": "1x9 0x10",
+            },
+        ),
         (None, {f"aurora_cron_last_run_failed{JOB}": "1 0 stale", f"aurora_cron_scheduled{JOB}": 1}),
     ],
 )
@@ -252,6 +270,29 @@ def test_one_alert_names_the_job_and_its_role(promtool, tmp_path, alert, series)
     (tmp_path / "cases.yml").write_text(yaml.safe_dump({"rule_files": [str(RULES)], "tests": [test]}))
     done = promtool("test", "rules", tmp_path / "cases.yml")
     assert done.returncode == 0, done.stdout + done.stderr
+
+
+@pytest.mark.parametrize(
+    ("at_a", "alerts"),
+    [
+        (0, ['alertname="RouteHasNoInstance"']),
+        (2, ['alertname="RouteHasNoInstance", machine="b"', 'alertname="RouteFailsRequests"']),
+    ],
+)
+def test_a_route_that_is_empty_at_one_balancer_names_it_and_silences_nothing(promtool, tmp_path, at_a, alerts):
+    series = {INSTANCES: at_a, INSTANCES.replace('"a"', '"b"'): 0, BAD: "0+70x20"}
+    firing = [{"labels": f'ALERTS{{{alert}, alertstate="firing", route="*"}}', "value": 1} for alert in alerts]
+    test = {**case(series, []), "promql_expr_test": [{"expr": "ALERTS", "eval_time": "20m", "exp_samples": firing}]}
+    (tmp_path / "cases.yml").write_text(yaml.safe_dump({"rule_files": [str(RULES)], "tests": [test]}))
+    done = promtool("test", "rules", tmp_path / "cases.yml")
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+def test_a_jobs_metric_is_renamed_if_the_alerts_read_that_name():
+    settings = (ROOT / "roles/cluster_monitoring/vars/main/prometheus.yml").read_text()
+    renamed = yaml.safe_load(re.findall(r'\[__name__\]\s+regex: ("[^"]+")', settings)[-1])
+    names = ["ALERTS", "ALERTS_FOR_STATE", "aurora_cron_jobs", "master_elected", "ALERTS_SENT", "orders_total"]
+    assert [name for name in names if not re.fullmatch(renamed, name)] == ["ALERTS_SENT", "orders_total"]
 
 
 def test_every_alert_says_what_is_wrong_and_what_to_do():

@@ -109,3 +109,24 @@ def test_a_failure_that_aurora_retries_is_no_failed_run(server, read):
     server.turn()
     report(server.scheduler, "TASK_FAILED", "RUNNING")
     assert read("aurora_cron_last_run_failed") == {NIGHT["name"]: True}
+
+
+@pytest.mark.parametrize(("call", "expected"), [("startCronJob", {NIGHT["name"]: True}), ("killTasks", {})])
+def test_a_run_has_failed_if_the_next_run_kills_it_but_not_if_a_user_does(server, read, call, expected):
+    ok(server.call("scheduleCronJob", description=make_cron()))
+    ok(server.call("startCronJob", job=NIGHT))
+    server.turn()
+    ok(server.call(call, job=NIGHT))
+    report(server.scheduler, "TASK_KILLED", "KILLING")
+    server.turn()
+    assert read("aurora_cron_last_run_failed") == expected
+
+
+@pytest.mark.parametrize(("policy", "expected"), [("CANCEL_NEW", {NIGHT["name"]: True}), ("KILL_EXISTING", {})])
+def test_a_run_that_nothing_kills_has_failed_after_a_day(server, read, metrics, monkeypatch, policy, expected):
+    ok(server.call("scheduleCronJob", description={**make_cron(), "cronCollisionPolicy": policy}))
+    ok(server.call("startCronJob", job=NIGHT))
+    server.turn()
+    assert read("aurora_cron_last_run_failed") == {}
+    monkeypatch.setattr(metrics, "LONGEST_RUN", -1)
+    assert read("aurora_cron_last_run_failed") == expected

@@ -24,6 +24,9 @@ TIMEOUTS = {SCHEDULER: 60, OBSERVER: 8}  # seconds; Prometheus waits for ten
 PATIENCE = 3  # seconds that a scrape waits for a scheduler
 REST = 4  # after a reading, a scheduler is left alone for this many times as long
 CRON_PERIOD = 60  # seconds between two readings of the cron jobs and their runs, which are the largest answers
+# With these words, the upstream and the embedded scheduler kill a run that is still active when the next run begins.
+COLLISIONS = ("Killed by cronScheduler", "Killed by the next run of the cron job")
+LONGEST_RUN = 86400  # seconds, for a job whose next run kills nothing
 # The observer's names, and Prometheus'.
 USE = {
     "cpu_seconds": "aurora_task_cpu_seconds_total",
@@ -79,14 +82,23 @@ def label_job(job: str) -> dict[str, str]:
     return {"role": job.partition("/")[0], "aurora_job": job}
 
 
+def has_hung(task: Fields, cron: Fields) -> bool:
+    events = task["taskEvents"]
+    if task["status"] == "KILLED":
+        return any(event.get("message") in COLLISIONS for event in events)
+    is_old = task["status"] in ("STARTING", "RUNNING") and time.time() - events[-1]["timestamp"] / 1000 > LONGEST_RUN
+    return is_old and cron.get("cronCollisionPolicy") == "CANCEL_NEW"
+
+
 def judge_runs(tasks: list[Fields], crons: dict[str, Fields]) -> dict[str, bool]:
-    """Return cron job -> whether its last run has failed. A job without finished or failed tasks is left out."""
+    """Return cron job -> whether its last run has failed or hung. A job without such a run, or a finished one, is left out."""
     failed: dict[str, dict[int, bool]] = {}
     for task in sorted(tasks, key=lambda task: task["taskEvents"][-1]["timestamp"]):
-        assigned, has_failed = task["assignedTask"], task["status"] == "FAILED"
+        assigned, status = task["assignedTask"], task["status"]
         job, instance = name_job(assigned["task"]["job"]), assigned.get("instanceId", 0)
-        is_retried = has_failed and task.get("failureCount", 0) < assigned["task"].get("maxTaskFailures", 0)
-        if instance < crons[job]["instanceCount"] and not is_retried:
+        is_retried = task.get("failureCount", 0) < assigned["task"].get("maxTaskFailures", 0)
+        has_failed = (status == "FAILED" and not is_retried) or has_hung(task, crons[job])
+        if instance < crons[job]["instanceCount"] and (has_failed or status == "FINISHED"):
             failed.setdefault(job, {})[instance] = has_failed
     return {job: any(instances.values()) for job, instances in failed.items()}
 
@@ -95,11 +107,13 @@ def judge_runs(tasks: list[Fields], crons: dict[str, Fields]) -> dict[str, bool]
 def read_crons(url: str, _period: int) -> list[Sample]:
     jobs = call(url, "getJobs").get("configs", [])  # upstream would take an empty role for a name
     crons = {name_job(job["key"]): job for job in jobs if job.get("cronSchedule")}
+    samples: list[Sample] = [("aurora_cron_jobs", {}, len(crons))]
     if not crons:  # a query without keys would match all jobs
-        return []
-    query = {"jobKeys": [job["key"] for job in crons.values()], "statuses": ["FINISHED", "FAILED"]}
+        return samples
+    statuses = ["FINISHED", "FAILED", "KILLED", "STARTING", "RUNNING"]
+    query = {"jobKeys": [job["key"] for job in crons.values()], "statuses": statuses}
     runs = judge_runs(call(url, "getTasksWithoutConfigs", query=query).get("tasks", []), crons)
-    samples: list[Sample] = [("aurora_cron_scheduled", label_job(job), 1) for job in crons]
+    samples += [("aurora_cron_scheduled", label_job(job), 1) for job in crons]
     return samples + [("aurora_cron_last_run_failed", label_job(job), failed) for job, failed in runs.items()]
 
 

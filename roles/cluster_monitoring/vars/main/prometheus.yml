@@ -71,7 +71,7 @@ __cluster_monitoring_settings:
       metric_relabel_configs:
         - source_labels: [__name__]
           regex: "((aurora_(?:job|cron|task)|master|registrar_(?:log|state)|slave|task_store|zk|node|haproxy|framework|scheduler_backup|certificate\
-            |authority|jvm_memory_heap_mb)_.*)"
+            |authority|jvm_memory_heap_mb)_.*|ALERTS|ALERTS_FOR_STATE)"
           target_label: __name__
           replacement: exported_$1
   alerting:
