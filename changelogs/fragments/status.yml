@@ -11,3 +11,6 @@ bugfixes:
     If a job does that on purpose, silence the alert by its label ``aurora_job``. The alert no longer ends while no scheduler answers.
   - cluster_monitoring - ``RouteHasNoInstance`` names the machine if only some balancers lack instances, and then does not silence ``RouteFailsRequests``.
   - cluster_monitoring - a job's own metrics ``ALERTS`` and ``ALERTS_FOR_STATE`` get the prefix ``exported_``, because they could silence an alert.
+  - cluster_balancer - a run restarts a balancer that keeps crashing. systemd refused to reload it.
+  - aurora job run - a copy of a production job waits 360 seconds for an agent. It gave up before the upstream scheduler began to preempt.
+  - An extension may be in capitals for packages in a directory, for files in ``~/.aurora/clusters.d``, and for a cloud's inventory file.

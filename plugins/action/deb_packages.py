@@ -63,7 +63,7 @@ def select_damaged(packages: list[str], task_vars: dict) -> list[str]:
 
 def sums(directory: str, kept: Path) -> dict[str, str]:
     """Return the SHA-1 of each package in a directory by its name, worked out once and not by each machine's process: `kept` is the run's directory."""
-    files = sorted(Path(directory).glob("*.deb"))
+    files = sorted(Path(directory).glob("*.[Dd][Ee][Bb]"))
     known = str([(str(file), file.stat().st_size, file.stat().st_mtime_ns) for file in files])
     place = kept / f"packages-{checksum_s(known)}.json"
     if not place.exists():

@@ -67,7 +67,8 @@ def choose_verb(module: AnsibleModule, unit: str, state: str) -> str:
     if state not in ("active", "activating"):
         return "start"
     if module.params["restart"]:
-        return "reload" if unit in module.params["reloading"] else "restart"
+        # systemd refuses to reload a unit that waits for its next attempt.
+        return "reload" if unit in module.params["reloading"] and state == "active" else "restart"
     return ""
 
 

@@ -69,7 +69,7 @@ class Apt:
         for place in (os.path.join(self.archives, "partial"), os.path.join(work, "lists/partial"), own):
             os.makedirs(place)
         for name in os.listdir(directory):
-            if name.endswith(".deb"):
+            if name.lower().endswith(".deb"):
                 os.symlink(os.path.join(directory, name), os.path.join(own, name))
         text, self.own = _debs.index(module, own)
         self._write(own, "Packages", text)

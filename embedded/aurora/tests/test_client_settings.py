@@ -84,6 +84,12 @@ def test_a_redirect_to_the_port_without_tls_leads_to_the_port_with_tls(aurora, s
     assert (len(leader.seen), plain.seen, plain.asked) == (1, [], [])
 
 
+def test_the_extension_may_be_in_capitals(aurora, settings, start, tmp_path):
+    settings(scheduler_uris=[start().url])
+    (tmp_path / ".aurora/clusters.d/example.json").rename(tmp_path / ".aurora/clusters.d/example.JSON")
+    assert aurora.client.Api("example").call("getJobs") == {"configs": []}
+
+
 def test_each_scheduler_is_named_if_none_leads(aurora, settings, start):
     waiting, plain = start(502), start(scheme="http")
     wrong = plain.url.replace("http", "https")

@@ -107,6 +107,22 @@ def test_output_that_an_old_observer_has_changed_is_not_passed_on(tmp_path, monk
     assert ("is too old for binary output" in str(output.error)) != exact
 
 
+@pytest.mark.parametrize(
+    ("config", "option", "limit"),
+    [
+        ({}, None, 120),
+        ({"tier": "preferred"}, None, 360),
+        ({"production": True}, None, 360),
+        ({"production": True}, 30, 30),
+    ],
+)
+def test_a_production_copy_waits_until_upstream_has_preempted(config, option, limit):
+    copy = runs.Run(SimpleNamespace(options=SimpleNamespace(pending_timeout=option), reasons=dict))
+    copy.begun -= 1000
+    with pytest.raises(Exit, match=f"did not start within {limit} s"):
+        copy.check_waiting({"assignedTask": {"taskId": "t", "task": config}})
+
+
 def test_a_job_of_another_executor_is_refused():
     with pytest.raises(Exit, match="cannot be copied"):
         copies.describe_copy({"executorConfig": {"name": "own", "data": "[1]"}}, ["true"], [])

@@ -80,7 +80,7 @@ def _list_sources(value: object) -> list[str]:
     """Return the texts that a value without a line may come from: the arguments of -e, or a JSON file."""
     origin = find_origin(value)
     if path := getattr(origin, "path", None):
-        return ["".join(linecache.getlines(str(path)))] if str(path).endswith(".json") else []
+        return ["".join(linecache.getlines(str(path)))] if str(path).lower().endswith(".json") else []
     if "'-e'" in str(getattr(origin, "description", "")):
         return [text for text in map(str, context.CLIARGS.get("extra_vars") or ()) if text.startswith("{")]
     return []

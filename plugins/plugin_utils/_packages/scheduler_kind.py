@@ -27,7 +27,7 @@ def _packages(source: Mapping[str, str], version: str) -> set[str]:
     """Return the kinds of the packages on the controller that a version with an asterisk may mean."""
     directory = Path(os.path.expanduser(source.get("directory") or "/dev/null"))
     found = set()
-    for path in directory.glob("*.deb") if directory.is_dir() else []:
+    for path in directory.glob("*.[Dd][Ee][Bb]") if directory.is_dir() else []:
         try:
             package = package_of(str(path))
         except (BadPackage, OSError):

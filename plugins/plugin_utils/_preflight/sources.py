@@ -304,7 +304,7 @@ def directory_problems(variable, directory, package, version, prefix, advice="")
         return
     held = defaultdict(list)
     for file in sorted(os.listdir(path)):
-        if file.endswith(".deb"):
+        if file.lower().endswith(".deb"):
             try:
                 found = package_of(os.path.join(path, file))
             except BadPackage as error:

@@ -26,6 +26,7 @@ def test_only_files_of_its_name_are_its_own(tmp_path):
         "cloudstack.yaml": True,
         "blue.cloudstack.yml": True,
         "blue.cloudstack.yaml": True,
+        "green.cloudstack.YML": True,
         "mycloudstack.yml": False,
         "cloudstack.yml.bak": False,
         "hosts.yml": False,

@@ -46,6 +46,7 @@ def run(monkeypatch, capsys):
         ("inactive", {}, "start", True),
         ("failed", {"restart": True, "reloading": ["a"]}, "start", True),
         ("activating", {"restart": True}, "restart", False),
+        ("activating", {"restart": True, "reloading": ["a"]}, "restart", False),
         ("active", {"restart": True, "reloading": ["a"]}, "reload", False),
     ],
 )

@@ -180,3 +180,10 @@ def test_missing_directory_is_named(repository):
     answer = run(repository / "nowhere")
     assert answer["failed"] is True
     assert answer["msg"] == f"path: {repository}/nowhere is not a directory on this machine."
+
+
+def test_the_extension_may_be_in_capitals(repository):
+    file = build(repository, "loud")
+    file.rename(file.with_suffix(".DEB"))
+    run(repository)
+    assert "Filename: ./loud_1.0_all.DEB\n" in (repository / "Packages").read_text()

@@ -24,6 +24,7 @@ from .standard_input import REMEDY, InputWatch, refuse_data
 
 PAUSE = 0.5  # seconds between two requests for news
 PENDING_LIMIT = 120  # seconds
+PRODUCTION_LIMIT = 360  # seconds; upstream preempts for a task after three to four minutes, and its victims must stop
 LAST_OUTPUT = 30  # seconds that a silent observer has after the task's end
 # After these states, the scheduler starts another task, unless somebody has asked it to kill this one.
 INTERRUPTIONS = ("DRAINING", "RESTARTING", "PREEMPTING", "LOST", "KILLED")
@@ -123,7 +124,9 @@ class Run:
         self.input = InputWatch()
 
     def check_waiting(self, task: Task) -> None:
-        waited, limit = time.monotonic() - self.begun, self.command.options.pending_timeout or PENDING_LIMIT
+        config = task["assignedTask"]["task"]
+        usual = PRODUCTION_LIMIT if config.get("production") or config.get("tier") == "preferred" else PENDING_LIMIT
+        waited, limit = time.monotonic() - self.begun, self.command.options.pending_timeout or usual
         if waited < min(BRIEF, limit):
             return
         reason = self.command.reasons().get(id_of(task)) or self.reason or "no agent has offered its resources"
