@@ -3,6 +3,7 @@ minor_changes:
   - >-
     status - each HTTP route has its share of responses with status 500 or above in the last minute, and their median time.
     A route that fails most requests is the new symptom ``requests``. The figures are ``unknown`` until ``site`` has reloaded the balancers.
+  - status - a warning names a daemon that ran out of memory in the last day, by Java's heap or by the kernel.
 bugfixes:
   - >-
     mesos_master, aurora_scheduler - after ``/tmp`` was emptied, a leader that ended did not leave the election, so the others waited for its session to expire.
