@@ -26,7 +26,7 @@ REST = 4  # after a reading, a scheduler is left alone for this many times as lo
 CRON_PERIOD = 60  # seconds between two readings of the cron jobs and their runs, which are the largest answers
 # With these words, the upstream and the embedded scheduler kill a run that is still active when the next run begins.
 COLLISIONS = ("Killed by cronScheduler", "Killed by the next run of the cron job")
-LONGEST_RUN = 86400  # seconds, for a job whose next run kills nothing
+LONGEST_RUN = 86400  # seconds; it applies if the next run kills nothing
 # The observer's names, and Prometheus'.
 USE = {
     "cpu_seconds": "aurora_task_cpu_seconds_total",
