@@ -6,6 +6,7 @@ import json
 import re
 import runpy
 
+from aurora.scheduler import capacity
 from conftest import SOURCE
 
 README = (SOURCE / "README.md").read_text()
@@ -56,7 +57,9 @@ def test_states_and_commands_of_maintenance(aurora):
 
 def test_size_of_a_task(aurora):
     assert f"more than {aurora.store.LIMIT - aurora.scheduler.MARGIN:,} bytes is refused" in README
-    assert f"a job of {aurora.scheduler.JOB // 1000**2} MB" in README
+    manual = (SOURCE.parents[1] / "docs/which-aurora.md").read_text()
+    assert f"All jobs together may take {capacity.DEFAULT_MB} MB" in manual
+    assert f"exceed {capacity.DEFAULT_MB * capacity.WITH_HISTORY:.0f} MB" in manual
 
 
 def test_version_is_the_one_that_is_built():

@@ -46,12 +46,15 @@ SERVICE = {
 
 
 class Memory:
-    framework_id = "framework"
+    framework_id, size = "framework", 0
 
     def __init__(self):
         self.tasks = TaskTable()
         self.tables = {"tasks": self.tasks, "hosts": {}, "updates": {}, "history": {}, "crons": {}, "quotas": {}}
-        self.tables["runs"] = {}
+        self.tables["runs"], self.sizes = {}, {}
+
+    def path(self, table, name):
+        return f"{table}/{name}"
 
     def put(self, name, value, table="tasks"):
         self.tables[table][name] = value
@@ -298,7 +301,7 @@ def test_malformed_number_of_instances_is_refused(aurora, scheduler, instances):
 
 def test_job_that_zookeeper_cannot_hold_is_refused(aurora, scheduler):
     large = {**SERVICE, "job": {**KEY, "name": "large"}, "executorConfig": {"name": "x", "data": "x" * 50000}}
-    with pytest.raises(aurora.scheduler.Refused, match="with instances=4000, the limit is 25000"):
+    with pytest.raises(aurora.scheduler.Refused, match=r"would take 209\.\d MB .* at most 32 MB of jobs"):
         scheduler.create(large, 4000)
     scheduler.create(large, 10)
 

@@ -11,8 +11,8 @@ import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils._look import znodes
 from ansible_collections.aurora.cluster.plugins.modules.security_report import check_stored_jobs
 from aurora.scheduler import flags
-from conftest import words
-from kazoo.exceptions import SessionExpiredError
+from conftest import started, words
+from kazoo.exceptions import ConnectionLoss, SessionExpiredError
 from kazoo.security import READ_ACL_UNSAFE, make_digest_acl
 from power_cut import mount_disk
 from test_scheduler import KEY, SERVICE, offer
@@ -191,7 +191,7 @@ def test_task_of_the_largest_size_runs_and_ends(zk, lead, aurora):
     room = aurora.store.LIMIT - aurora.scheduler.MARGIN - len(json.dumps(SERVICE)) + 2
     largest = {**SERVICE, "executorConfig": {"name": "AuroraExecutor", "data": "x" * room}}
     too_large = {**SERVICE, "executorConfig": {"name": "AuroraExecutor", "data": "x" * (room + 1)}}
-    with pytest.raises(aurora.scheduler.Refused, match="with instances=1, the limit is 934464"):
+    with pytest.raises(aurora.scheduler.Refused, match="the limit is 934464"):
         scheduler.create(too_large, 1)
     scheduler.create(largest, 2)
     for state in ("TASK_STARTING", "TASK_RUNNING", "TASK_LOST"):
@@ -351,6 +351,60 @@ def test_large_job_is_written_without_the_lock(lead, monkeypatch):
     assert {*free} == {True}
     assert {*refusals} == {"Job already exists: www-data/prod/hello", "Job www-data/prod/hello is still being created"}
     assert len(scheduler.tasks("PENDING")) == 1000
+
+
+@pytest.mark.parametrize("cron", [False, True])
+def test_next_leader_completes_a_job_that_was_written_in_part(zk, lead, monkeypatch, cron):
+    scheduler, commits = lead(), []
+    commit, config = scheduler.store.commit, {**SERVICE, "isService": False}
+
+    def commit_once(changes):
+        if commits:
+            raise SystemExit
+        commits.append(commit(changes))
+        return commits[0]
+
+    if cron:
+        template = {"key": KEY, "taskConfig": config, "instanceCount": 250, "cronSchedule": "0 0 1 1 *"}
+        with scheduler.changing():
+            scheduler.crons.schedule({**template, "cronCollisionPolicy": "KILL_EXISTING"})
+    monkeypatch.setattr(scheduler.store, "commit", commit_once)
+    with pytest.raises(SystemExit), scheduler.changing():
+        scheduler.crons.trigger("www-data/prod/hello") if cron else scheduler.create(config, 250)
+    before = stored(zk)
+    assert 0 < len(before) < 250
+    place(lead())
+    tasks = stored(zk).values()
+    assert sorted(task["assignedTask"]["instanceId"] for task in tasks) == [*range(250)]
+    assert {task["taskEvents"][0]["timestamp"] for task in tasks} == {
+        task["taskEvents"][0]["timestamp"] for task in before.values()
+    }
+    following = lead()
+    with following.changing():
+        following.stop_tasks(KEY, [7], "KILLING")
+    assert len(lead().tasks("PENDING")) == 249
+
+
+@pytest.mark.parametrize("cache", ["transactions", pytest.param("answers", marks=pytest.mark.slow)])
+def test_zookeepers_caches_do_not_fill_its_heap(aurora, installed, cache):
+    """It has 128 MB here, and is the test's own."""
+    with started(installed, master=False) as cluster:
+        client = aurora.zookeeper.connect(cluster.zk)
+        client.retry = lambda call, *arguments: call(*arguments)  # it would wait for a dead server for ever
+        try:
+            store = aurora.store.Store(client, ROOT)
+            for number in range(60 if cache == "transactions" else 160):
+                store.put(f"h{number}", {"mode": "NONE", "attributes": {"rack": ["x" * 900_000]}}, "hosts")
+                store.flush()
+                if cache == "answers":
+                    store = aurora.store.Store(client, ROOT)
+                store.delete(f"h{number}", "hosts")
+            store.flush()
+            assert client.get_children(f"{ROOT}/hosts") == []
+        except ConnectionLoss:
+            pytest.fail((cluster.base / "zookeeper.log").read_text()[-2000:])
+        finally:
+            client.stop()
 
 
 def seconds(action):

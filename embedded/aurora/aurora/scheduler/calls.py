@@ -94,6 +94,8 @@ def populate(scheduler: Scheduler, description: Fields) -> Answer:
     else:
         config = accept(description)
         scheduler.check(config, description.get("instanceCount"))
+    # Clients also ask about jobs that they will not start, or only after they have removed others.
+    scheduler.capacity.check_job(config, description["instanceCount"], with_others=False)
     return {"populateJobResult": {"taskConfig": configs.complete(config)}}
 
 

@@ -118,6 +118,7 @@ class Crons:
         if not old and self.scheduler.tasks(*ACTIVE, job=key):
             raise Refused(f"Job already exists: {path} has active tasks, and is not a cron job")
         self.scheduler.quotas.check_template(template, old)
+        self.scheduler.capacity.check_job(template["taskConfig"], template["instanceCount"])
         self.store.put(path, template, "crons")
         if not old or old["cronSchedule"] != template["cronSchedule"]:
             self.plan_run(path)
@@ -147,8 +148,10 @@ class Crons:
         if not self.scheduler.tasks(*ACTIVE, job=self.waiting[path]["key"]):
             template = self.waiting.pop(path)
             self.save_runs(path)
-            for instance in range(template["instanceCount"]):
-                self.scheduler.set_status(self.scheduler.make_task(template["taskConfig"], instance), "PENDING")
+            for task in self.scheduler.make_launch(template["taskConfig"], template["instanceCount"]):
+                self.store.put(task["assignedTask"]["taskId"], task)
+            log.info("%s: %d tasks are PENDING", path, template["instanceCount"])
+            self.scheduler.revive = True
 
     def tick(self) -> None:
         before, self.last_tick = self.last_tick, time.time()

@@ -19,7 +19,7 @@ from kazoo.exceptions import KazooException, NoAuthError
 
 from .. import VERSION
 from ..common import mesos, web, zookeeper
-from . import api, flags, security, store
+from . import api, capacity, flags, security, store
 from .scheduler import Scheduler
 
 log = logging.getLogger("main")
@@ -37,6 +37,7 @@ class Program:
         self.credentials = security.credentials(options) if options.framework_authentication_file else None
         self.realm = security.realm(options)
         mesos.tls()  # now is the time to say that it is not possible
+        capacity.read_limit()  # and that this is wrong
         self.zk = self.scheduler = self.suspended = self.exit_code = None
         handler = type("Handler", (api.Api,), {"program": self})
         self.server = web.Server((options.ip or "0.0.0.0", options.http_port), handler)  # noqa: S104 - upstream's default

@@ -19,6 +19,7 @@ VALUE, LIMIT = {"value": {"negated": bool, "values": [str]}}, {"limit": {"limit"
 TASK = {"status": str, "taskEvents": [{"timestamp": int, "status": str}], "failureCount": int, "flaps": int}
 TASK["assignedTask"] = {"taskId": str, "instanceId": int, "assignedPorts": dict, "task": CONFIG}
 OPTIONAL = {"ancestorId": str, "attributes": {str: [str]}, "losses": int, "penalty": float, "update": str}
+OPTIONAL |= {"ends": int, "launchOf": int}
 
 
 class Refused(Exception):

@@ -52,8 +52,17 @@ def list_failures(tasks: list[Fields], target: Fields | None, update: Fields) ->
     return [task for task in ended if same(task["assignedTask"]["task"], target, "limited" in update)]
 
 
+def count_failures(tasks: list[Fields], target: Fields | None, update: Fields) -> int:
+    """Ended tasks may be pruned, so each task also says how many have ended before it."""
+    later = [t for t in tasks if t.get("ends") and t.get("update") == update["id"]]
+    ends = [t["ends"] for t in later if same(t["assignedTask"]["task"], target, "limited" in update)]
+    return max([len(list_failures(tasks, target, update)), *ends])
+
+
 def explain_failures(failures: list[Fields], cluster: str) -> str:
     """Return the first instance that has failed, its last reason, and how to read its output."""
+    if not failures:
+        return "too many instances have failed, and their tasks are no longer kept"
     instance, *more = sorted({task["assignedTask"]["instanceId"] for task in failures})
     own = [task for task in failures if task["assignedTask"]["instanceId"] == instance]
     last = max(own, key=lambda task: task["taskEvents"][-1]["timestamp"])
@@ -64,7 +73,7 @@ def explain_failures(failures: list[Fields], cluster: str) -> str:
 
 def progress(tasks, target, update, age):
     """How far an instance, which has had these tasks, is on its way to its target: a configuration, or None."""
-    if len(list_failures(tasks, target, update)) > update["settings"]["max_per_shard_failures"]:
+    if count_failures(tasks, target, update) > update["settings"]["max_per_shard_failures"]:
         return "failed"
     if not (active := next((task for task in tasks if task["status"] in ACTIVE), None)):
         return "waits" if target else "done"
@@ -144,6 +153,7 @@ class Updates:
         self.scheduler.quotas.check_instances(old[instance], count)
         last = max(task["assignedTask"]["instanceId"] for task in self.scheduler.tasks(*ACTIVE, job=key))
         new = [*range(last + 1, last + 1 + count)]
+        self.scheduler.capacity.check_growth(old[instance], new)
         for number in new:
             self.scheduler.set_status(self.scheduler.make_task(old[instance], number), "PENDING")
         return new
@@ -188,6 +198,7 @@ class Updates:
         update |= {"limited": True} if self.is_limited(key) else {}
         update["before"] = groups({i: old[i] for i in touched if i in old}, "limited" in update)
         self.scheduler.quotas.check_update(update)
+        self.scheduler.capacity.check_growth(config, {*touched} - {*change["remove"]}, change["remove"])
         self.refuse_during(key)  # last, as upstream, because only this refusal names the other update
         if latest := self.known.get(path_of(key)):
             self.store.put(latest["id"], latest, "history")
