@@ -15,6 +15,7 @@ from aurora.client.commands import runs
 from aurora.client.exit_codes import Exit
 from aurora.client.observers import Observer
 from aurora.common.archive_command import Archive
+from aurora.common.copies import is_copy
 from aurora.executor import job as executor
 from aurora.observer import files
 from test_commands import KEY, ok, run, world  # noqa: F401 - fixtures
@@ -143,7 +144,7 @@ def test_a_wrong_command_line_starts_nothing(run, world, words, said):  # noqa: 
     ok(run("job", "create", KEY, "jobs.aurora"))
     code, _out, err = run("job", "run", *words)
     assert (code, said in err) == (6, True), err
-    assert not any(copies.is_copy(task["assignedTask"]["task"]) for task in world.scheduler.store.tasks.values())
+    assert not any(is_copy(task["assignedTask"]["task"]) for task in world.scheduler.store.tasks.values())
 
 
 def test_jobs_leaves_a_copy_alone(many, aurora):  # noqa: F811

@@ -12,7 +12,7 @@ from aurora.scheduler.agent_sizes import AgentSizes
 from conftest import get
 from test_pages import HOSTILE, text_of
 from test_quotas import make_cron, ok, set_quota
-from test_scheduler import SERVICE, offer, report
+from test_scheduler import SERVICE, end_penalty, offer, report
 from test_update_calls import request, web  # noqa: F401 - a fixture
 from test_update_history import fail, roll
 
@@ -144,10 +144,60 @@ def test_memory_event_has_the_limit_of_the_job_and_no_counters(fetch, web):  # n
     assert "cache 0" not in shown
 
 
-def test_rollback_counts_the_instances_that_it_changed(fetch, web):  # noqa: F811
+def test_a_finished_rollback_says_so_and_links_to_the_failed_task(fetch, web):  # noqa: F811
     key = fail(web, "no")
     web.turn(20)
-    assert "ROLLED_BACK · 1 of 3 instances rolled back" in read_summary(fetch(f"{WEB}/update/{key['id']}"))
+    page, (task,) = fetch(f"{WEB}/update/{key['id']}"), web.tasks(statuses=["FAILED"])
+    assert read_summary(page).startswith("ROLLED_BACK · The rollback has finished")
+    assert f'/task/{task["assignedTask"]["taskId"]}">Read its output</a>' in page
+    assert "`" not in read_summary(page) + text_of(fetch(""))
+
+
+def read_state(fetch, path):
+    return (
+        text_of(re.search(rf'<tr data-key="{path[1:]} \w+" data-states.*?</tr>', fetch(""), re.DOTALL)[0])
+        .split(None, 1)[1]
+        .strip()
+    )
+
+
+def test_a_service_has_its_present_state(fetch, web):  # noqa: F811
+    assert read_state(fetch, WEB) == "running 3 of 3 running"
+    crashed = web.tasks(jobName="web")[0]["assignedTask"]["taskId"]
+    web.scheduler.update({"task_id": {"value": crashed}, "state": "TASK_FAILED", "message": "no database"})
+    assert read_state(fetch, WEB) == "crashing 2 of 3 running, 1 waiting after a crash no database"
+    end_penalty(web.scheduler)
+    web.turn(1)
+    assert read_state(fetch, WEB) == "crashing 3 of 3 running no database"
+    for task in web.scheduler.tasks("RUNNING"):
+        task["taskEvents"][-1]["timestamp"] -= 61_000
+    assert read_state(fetch, WEB) == "running 3 of 3 running"
+    assert 'class="bad"' not in fetch("") + fetch(WEB).partition("</section>")[0]
+    job = request()["taskConfig"]["job"]
+    ok(web.call("restartShards", job=job, shardIds=[1]))
+    assert read_state(fetch, WEB) == "degraded 2 of 3 running, 1 stopping"
+    web.turn(2)
+    ok(web.call("killTasks", job=job))
+    assert read_state(fetch, WEB).startswith("stopping")
+    web.turn(1)
+    assert read_state(fetch, WEB) == "stopped"
+
+
+def test_only_the_last_run_decides_the_state_of_a_one_off_job(fetch, web):  # noqa: F811
+    start_once(web, 2)
+    end(web, 1, "TASK_FAILED", "no input")
+    assert read_state(fetch, ONCE) == "failed 1 of 2 running, 1 failed no input"
+    end(web, 0, "TASK_FINISHED")
+    assert read_state(fetch, ONCE) == "failed 1 of 2 finished, 1 failed no input"
+    start_once(web, 1)
+    assert read_state(fetch, ONCE) == "running 1 of 1 running"
+    end(web, 0, "TASK_FINISHED")
+    assert read_state(fetch, ONCE) == "finished 1 of 1 finished"
+
+
+def test_a_browser_gets_plain_words_for_a_mistyped_address(fetch, web):  # noqa: F811
+    page = get(f"{web.url}/schedular", headers={"Accept": "text/html"})[1]
+    assert "There is no page /schedular Go to /scheduler" in text_of(page)
 
 
 @pytest.mark.parametrize("path", [f"/example{WEB}", f"{WEB}/0", f"/example{WEB}/0"])

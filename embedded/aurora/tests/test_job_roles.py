@@ -108,8 +108,10 @@ def test_a_wrong_list_of_roles_fails_the_task(declared, text, words):
 def test_the_observer_shows_each_login_its_roles(declared, observe, tmp_path):
     port, run = observe(), write_ours(tmp_path / "agent", "t2", job="www-data/prod/web")
     (run / "sandbox/note").write_text("x")
+    (run / "sandbox/.logs/one/0").mkdir(parents=True)
+    (run / "sandbox/.logs/one/0/stdout").write_text("x")
     there, here = (f"http://{address}:{port}" for address in (THERE, HERE))
-    pages = ("task/t2", "rawtask/t2", "process/t2/one", "download/t2/note")
+    pages = ("task/t2", "rawtask/t2", "process/t2/one", "download/t2/note", "wholelog/t2/one/0/stdout")
     for path in (*pages, "j/task/t2", "j/processes?task_id=t2", "j/health?task_id=t2"):
         statuses = [get(f"{there}/{path}", headers=who)[0] for who in (MIA, ANN, {})]
         assert (statuses, get(f"{here}/{path}", headers=TASK)[0]) == ([200, 200, 401], 401), path

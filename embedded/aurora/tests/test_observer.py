@@ -8,6 +8,7 @@ import os
 import struct
 import threading
 import time
+import urllib.parse
 from pathlib import Path
 
 import jinja2
@@ -255,6 +256,39 @@ def test_log_is_read_in_parts(ask, tmp_path):
     assert "stdout" in ask("/browse/new/.logs/one/1")
     for path in ("/logs/new/one/2/stdout", "/logs/new/one/1/other", "/download/new/.logs", "/filedata/new/.logs"):
         ask(path, 404)
+
+
+def test_a_rotated_log_is_read_and_downloaded_as_a_whole(ask, tmp_path):
+    logs = write_ours(tmp_path, "new") / "sandbox/.logs/one/0"
+    logs.mkdir(parents=True)
+    pieces = {"stdout.3": "a\n\x1b[3", "stdout.1": "1m<b>\x1b(B\x1b[m\n", "stdout": "c\n\x1b[0"}
+    for name, text in pieces.items():
+        (logs / name).write_text(text)
+    (logs / "stdout.4").symlink_to(logs / "stdout")
+    assert ask("/wholelog/new/one/0/stdout") == "".join(pieces.values())
+    ask("/wholelog/new/one/0/stderr", 404)
+    answer = ask("/logparts/new/one/0/stdout?start=1")
+    assert answer["parts"] == [{"text": "a\n<b>\nc\n"}]
+    (logs / "stdout").write_text("c\n\x1b[0md")
+    assert ask(f"/logparts/new/one/0/stdout?{urllib.parse.urlencode(answer['position'])}")["parts"] == [{"text": "d"}]
+    assert ">1m&lt;b&gt;\n<" in ask("/file/new/.logs/one/0/stdout.1", Accept="text/html")
+
+
+def test_a_log_ends_with_a_line_about_its_run(ask, tmp_path):
+    write_ours(tmp_path, "new")
+    text = "The process ended with exit code 3 at 1970-01-01 00:16:41 UTC. It has started again:"
+    assert ask("/logparts/new/one/0/stdout")["end"] == {"text": text, "link": "run 1", "url": "../1/stdout"}
+    assert ask("/logparts/new/one/1/stdout")["end"]["text"].endswith("Its task has ended too.")
+    assert ask("/logparts/new/one/2/stdout")["end"] is None
+
+
+def test_the_page_of_a_task_has_its_last_check_and_its_limits(ask, tmp_path):
+    run = write_ours(tmp_path, "new", disk=3 * 2**19, task={"resources": {"ram": 2**26, "disk": 2**31}})
+    check = {"state": "failing", "since": 60, "checked": 120, "result": "\x1b[31m<locked>", "expires": 0}
+    (run / "checkpoints/health.json").write_text(json.dumps(check))
+    page = ask("/task/new")
+    for text in ("failing</span> since <time>1970-01-01 00:01:00", ">&lt;locked&gt;<", "limit 64 MB", "1.5 MB of 2 GB"):
+        assert text in page
 
 
 def test_program_gets_a_whole_file_from_each_of_its_links(ask, tmp_path):

@@ -119,15 +119,17 @@ def test_no_page_is_wider_than_the_screen(cluster, tmp_path):
     assert re.search(r'<pre id="wide">(.*?)</pre>', page, re.DOTALL)[1] == f"measured {2 * len(paths(cluster))}"
 
 
-def test_roles_come_first_and_states_are_counted(cluster, tmp_path):
+def test_jobs_in_trouble_come_first(cluster, tmp_path):
     page = chromium(tmp_path, "--virtual-time-budget=1000", "--dump-dom", f"{cluster.url}/scheduler")
     shown = text_of(page)
-    columns = "Pending Throttled Starting Running Stopping Failed Ended"
-    assert f"Roles (2) Role Jobs {columns} nobody 1 0 0 0 0 0 0 1 www-data 4 1 1 0 2 0 1 1" in shown
-    assert f"Jobs (5) Job {columns} nobody/devel/once" in shown
-    assert "www-data/prod/web 0 0 0 2 0 0 0" in shown
-    assert "www-data/prod/fails 0 1 0 0 0 1 0" in shown
-    assert shown.index("Roles") < shown.index("Jobs (")
+    assert "Roles (2) Role Jobs nobody 1 www-data 4, 2 in trouble" in shown
+    assert (
+        "Jobs (5, 2 in trouble) Job State Instances Reason "
+        "www-data/prod/fails down 0 of 1 running, 1 waiting after a crash Failed processes: fails"
+    ) in shown
+    assert "www-data/prod/waits down 0 of 1 running, 1 pending Constraint not satisfied: zone" in shown
+    assert "www-data/prod/once finished 1 of 1 finished www-data/prod/web running 2 of 2 running" in shown
+    assert f'<a href="http://127.0.0.2:{cluster.master_port}/">Mesos</a>' in page
     assert "nobody" not in text_of(get(f"{cluster.url}/scheduler/www-data")[1])
 
 
@@ -136,7 +138,7 @@ def test_filter_hides_the_rows_that_do_not_match(cluster, tmp_path):
     typed = '<script>box.value = "fails"; box.dispatchEvent(new Event("input"));</script></body>'
     (tmp_path / "filtered.html").write_text(page.replace("</body>", typed))
     page = chromium(tmp_path, "--virtual-time-budget=1000", "--dump-dom", f"file://{tmp_path}/filtered.html")
-    rows = re.findall(r'<tr data-key="([^"]*)"( hidden="")?', page)
+    rows = re.findall(r'<tr data-key="([^" ]*)[^>]*?( hidden="")?>', page)
     assert {key for key, hidden in rows if not hidden} == {"www-data/prod/fails"}
     assert len(rows) == 8
 
@@ -147,7 +149,7 @@ def test_page_follows_what_changes(cluster, tmp_path):
     assert "outdated" in stale
     ok(cluster, "job", "create", "example/www-data/prod/waits", "jobs.aurora")
     page = chromium(tmp_path, "--virtual-time-budget=12000", "--dump-dom", f"{cluster.url}/scheduler")
-    assert "www-data/prod/waits 1 0 0 0 0 0 0" in text_of(page)
+    assert "www-data/prod/waits down 0 of 1 running, 1 pending" in text_of(page)
     assert 'id="error" class="error" role="alert" hidden' in page
 
 
@@ -165,8 +167,9 @@ def test_job_page_shows_configuration_and_reasons(cluster):
 
 
 def test_agents_page_shows_attributes_and_maintenance(cluster):
-    page, size = get(f"{cluster.url}/agents")[1], "4 CPU, 4096 MB of memory, 4096 MB of disk"
-    assert f"127.0.0.3 NONE rack: r1; zone: z1 2 {size} 127.0.0.4 DRAINED rack: r9 0 {size}" in text_of(page)
+    page = get(f"{cluster.url}/agents")[1]
+    busy = "0.22 used, 3.78 free 66 MB used, 3.9 GB free 2 MB used, 4 GB free"
+    assert f"127.0.0.3 NONE rack: r1; zone: z1 2 {busy} 127.0.0.4 DRAINED rack: r9 0 0 used, 4 free" in text_of(page)
     assert '<a href="http://127.0.0.3:1338/main">' in page
 
 

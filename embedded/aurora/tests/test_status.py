@@ -8,8 +8,8 @@ import threading
 
 import pytest
 from aurora.client.commands import health
-from aurora.client.copies import MARK
 from aurora.common import reasons, web
+from aurora.common.copies import MARK
 from served import JOB, TASK
 
 PROD = "example/www-data/prod"

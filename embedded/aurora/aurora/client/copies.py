@@ -10,21 +10,16 @@ import shlex
 from typing import Any
 
 from ..common.archive_command import COMMAND
-from ..common.copies import PROCESS
+from ..common.copies import MARK, PROCESS
 from ..common.packed_command import PACKED
 from .exit_codes import BAD_PARAMETER, Exit
 from .user import describe_owner
 
 Plain = dict[str, Any]
-MARK = "aurora-job-run"  # the key of the metadata by which a copy is known
 UNPACK = re.compile(rf"{COMMAND} .*|{PACKED.pattern}", re.DOTALL)
 PORT = re.compile(r"\{\{thermos\.ports\[([^{}]+)\]\}\}")
 # An executor before 3.0.0 starts a process again if a signal has ended it. The command must not run twice.
 ONCE = f"[ ! -e .{PROCESS} ] && : >.{PROCESS} || exit 1; "
-
-
-def is_copy(config: Plain) -> bool:
-    return any(item.get("key") == MARK for item in config.get("metadata") or ())
 
 
 def make_process(words: list[str]) -> Plain:

@@ -62,6 +62,7 @@ class Stream:
 
     def __init__(self, address, path, subscribe, timeout=None, authorization=None, context=None):
         self.address, self.path = address, path
+        self.page = f"{'https' if context else 'http'}://{address}/"
         self.headers = {"Content-Type": "application/json", "Accept": "application/json"}
         self.headers |= {"Authorization": authorization} if authorization else {}
         try:

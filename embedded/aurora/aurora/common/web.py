@@ -18,6 +18,8 @@ log = logging.getLogger("http")
 LIMIT = 4 * 1024 * 1024  # of a request's body
 TOO_LARGE = f"Request body too large: the limit is {LIMIT} bytes"
 PATIENCE = 5  # seconds for whoever sends more
+# After "Cancel", a browser may ask again without the rejected login.
+NO_LOGIN = "Wrong name or password, or no login. Reload the page to log in"
 HTML = "text/html; charset=utf-8"
 
 
@@ -30,7 +32,17 @@ def templates(package):
     found = jinja2.Environment(autoescape=True, loader=jinja2.DictLoader(sources))
     found.filters["urlencode"] = functools.partial(urllib.parse.quote, errors="surrogateescape")  # as names of files
     found.filters["time"] = lambda seconds: time.strftime("%F %T", time.gmtime(seconds)) if seconds else ""
+    found.filters["size"] = describe_size
     return found
+
+
+def describe_size(size: float) -> str:
+    """Return a number of bytes in the units of job files."""
+    for unit in ("bytes", "KB", "MB", "GB", "TB"):
+        if size < 1024 or unit == "TB":
+            break
+        size /= 1024
+    return f"{round(size, 1 if size < 100 else 0):.10g} {unit}"
 
 
 class Problem(Exception):
@@ -57,7 +69,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
         try:
             self.body = self.read()  # before any answer, which whoever is still sending would not read
             if not (page := getattr(self, f"{verb}_{head.replace('.', '_')}", None)):
-                raise Problem(404, f"{self.command} /{head} is not supported by the embedded implementation")
+                unknown = f"{self.command} /{head} is not supported by the embedded implementation"
+                raise Problem(404, f"There is no page /{head}" if self.is_browser() else unknown, f"/{self.home}")
             self.check(head)
             page(parts)
         except Problem as problem:
@@ -101,7 +114,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
     def refuse(self, problem):
         if not self.is_browser():
             return self.send(problem.status, f"{problem}\n", **problem.headers)
-        shown = {"status": http.HTTPStatus(problem.status), "cause": problem, "back": problem.back}
+        cause = NO_LOGIN if problem.status == 401 else problem
+        shown = {"status": http.HTTPStatus(problem.status), "cause": cause, "back": problem.back}
         return self.send(problem.status, self.render("error.html", **shown), HTML, **problem.headers)
 
     def is_browser(self):

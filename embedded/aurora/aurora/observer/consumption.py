@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What each running task uses, beside its limits: the one source of `aurora task top` and of Prometheus."""
+"""What each running task uses, beside its limits: the one source of `aurora task top`, Prometheus and a task's page."""
 
 from __future__ import annotations
 
@@ -90,19 +90,10 @@ def describe(task: Record, measured: Figures) -> Figures:
     }
 
 
-def report(index: Index, meter: Meter | None, viewer: Viewer | None, role: str = "") -> dict[str, Any]:
-    """Return the running tasks that the viewer sees, the newest first. With a role, a hidden task is refused instead."""
-    running = sorted(index.refresh(), key=lambda task: -task["started"])
+def measure(root: str | Path, meter: Meter | None, tasks: list[tuple[Path, Record]]) -> list[Figures]:
     listed, without_cgroup = [], {}
-    for run, task in filter(None, (records.find(index.root, task["taskId"]) for task in running)):
-        owner = find_owner(run, task)
-        if role and owner.role != role:
-            continue
-        if viewer and not viewer.sees(owner):
-            if role:
-                raise viewer.refuse()
-            continue
-        pid = find_executor(index.root, run)
+    for run, task in tasks:
+        pid = find_executor(root, run)
         listed.append(figures := describe(task, read_cgroup(run, task["taskId"], pid)))
         if pid and figures["cpu_seconds"] is None:
             without_cgroup[pid] = figures
@@ -112,4 +103,20 @@ def report(index: Index, meter: Meter | None, viewer: Viewer | None, role: str =
             figures["cpu_seconds"] = used.seconds
             if not figures["memory_limited"]:
                 figures["memory_bytes"] = used.rss
+    return listed
+
+
+def report(index: Index, meter: Meter | None, viewer: Viewer | None, role: str = "") -> dict[str, Any]:
+    """Return the running tasks that the viewer sees, the newest first. With a role, a hidden task is refused instead."""
+    running, visible = sorted(index.refresh(), key=lambda task: -task["started"]), []
+    for run, task in filter(None, (records.find(index.root, task["taskId"]) for task in running)):
+        owner = find_owner(run, task)
+        if role and owner.role != role:
+            continue
+        if viewer and not viewer.sees(owner):
+            if role:
+                raise viewer.refuse()
+            continue
+        visible.append((run, task))
+    listed = measure(index.root, meter, visible)
     return {"clock": time.monotonic(), "tasks": listed}

@@ -4,12 +4,45 @@
 from __future__ import annotations
 
 import codecs
+import contextlib
+import errno
 import os
+import re
 import stat
-from typing import Any
+from pathlib import Path
+from typing import Any, BinaryIO
+
+from ..common.log_files import MOST_FILES
+from ..common.sandbox_files import open_below
 
 LIMIT = 256 * 1024  # bytes that one answer has
 HEAD = 128  # bytes at the start of a file that tell it from another file with the same inode
+# For terminals: colours and movements, titles and links, and the choice of a character set.
+ESCAPE = re.compile(r"\x1b(?:\[[0-?]{0,60}[ -/]?[@-~]|\][^\x07\x1b\n]{0,2000}(?:\x07|\x1b\\)|\(B)")
+
+
+def drop_escapes(text: str) -> str:
+    return ESCAPE.sub("", text)
+
+
+def open_rotated(stack: contextlib.ExitStack, run: Path, log: list[str]) -> list[BinaryIO]:
+    """Return the files of a log, the oldest first. A rotation meanwhile skips one number, or shows a file twice."""
+    *directory, stream = log
+    found, missing = dict[int, BinaryIO](), 0
+    for number in range(MOST_FILES):
+        try:
+            handle = open_below(run, ["sandbox", *directory, f"{stream}.{number}" if number else stream])
+        except OSError as error:
+            if error.errno == errno.EMFILE:  # a part of the log must not pass for all of it
+                raise
+            if (missing := missing + 1) == 2:
+                break
+            continue
+        stack.callback(os.close, handle)
+        info, missing = os.fstat(handle), 0
+        if stat.S_ISREG(info.st_mode):
+            found.setdefault(info.st_ino, os.fdopen(handle, "rb", closefd=False))
+    return [*reversed(found.values())]
 
 
 def listing(handle: int) -> list[tuple[str, str, int, float]]:

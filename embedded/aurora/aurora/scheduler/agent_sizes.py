@@ -21,17 +21,21 @@ class AgentSizes:
         self.next_sample: dict[str, float] = {}
         self.samples: dict[str, collections.deque[Size]] = {}
 
+    def add_task(self, size: Size, task: dict[str, Any]) -> None:
+        """Add what a task and its executor reserve."""
+        for name, value in offers.wanted(task["assignedTask"]["task"])[0].items():
+            size[name] += value
+        size["cpus"] += self.scheduler.flags.thermos_executor_cpu
+        size["mem"] += self.scheduler.flags.thermos_executor_ram
+
     def sample(self, offered: list[offers.Offer]) -> None:
         """Call this before tasks take their parts of the offers."""
-        now, flags = time.monotonic(), self.scheduler.flags
+        now = time.monotonic()
         due = [offer for offer in offered if self.next_sample.get(offer.hostname, now) <= now]
         sizes = {offer.agent_id["value"]: {name: offer.left.get(name, 0) for name in offers.SCALARS} for offer in due}
         for task in self.scheduler.tasks(*LAUNCHED) if due else ():
             if size := sizes.get(task["assignedTask"]["slaveId"]):
-                for name, value in offers.wanted(task["assignedTask"]["task"])[0].items():
-                    size[name] += value
-                size["cpus"] += flags.thermos_executor_cpu
-                size["mem"] += flags.thermos_executor_ram
+                self.add_task(size, task)
         for offer in due:
             self.next_sample[offer.hostname] = now + INTERVAL
             samples = self.samples.setdefault(offer.hostname, collections.deque(maxlen=SAMPLES))

@@ -61,7 +61,7 @@ CALLS = {
 class Api(web.Handler):
     program = None  # set by the program that serves
     home, templates = "scheduler", web.templates(__package__)
-    templates.globals["describe_event"] = pages.describe_event
+    templates.globals |= {"describe_event": pages.describe_event, "split_advice": pages.split_advice}
 
     def check(self, head):
         program = self.program

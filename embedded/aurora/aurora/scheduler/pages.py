@@ -3,21 +3,21 @@
 
 import collections
 import json
+import re
 import urllib.parse
 from typing import Any
 
 from ..common.reasons import OUT_OF_MEMORY, summarize_reason
 from ..common.states import ACTIVE, TERMINAL
-from . import maintenance, quota
+from . import maintenance, offers, quota
 from .configs import AS_AURORA
+from .job_states import find_failure, has_quit, has_succeeded, judge_job, read_last_time
 from .tasks import MALFORMED, job_of, path_of
 from .updates import GOING
 
 Fields = dict[str, Any]
 
-COLUMNS = {"Pending": ("PENDING",), "Throttled": ("THROTTLED",), "Starting": ("ASSIGNED", "STARTING")}
-COLUMNS |= {"Running": ("RUNNING",), "Stopping": ("KILLING", "RESTARTING", "DRAINING")}
-COLUMNS |= {"Failed": ("FAILED", "LOST"), "Ended": ("FINISHED", "KILLED")}  # of the lists of roles and jobs
+ADVICE = re.compile(r" See `(aurora task logs [^`]*/(\d{1,9}))`$")
 MOST_ENDED = 100  # tasks on the page of a job
 
 
@@ -71,21 +71,26 @@ def list_quotas(scheduler: Any, where: list[str]) -> dict[str, list[tuple[str, f
 
 
 def jobs(scheduler, where):
-    """Counts by state of each job, and of each role."""
-    counts = {group: collections.defaultdict(collections.Counter) for group in ("jobs", "roles")}
-    crons = list_crons(scheduler, where)
-    counts["jobs"].update({cron["path"]: collections.Counter() for cron in crons})
+    """The state of each job, those in trouble first, and counts for each role."""
+    crons, updates_of = list_crons(scheduler, where), updates(scheduler, where)
+    latest = {update["path"]: [update] for update in updates_of}
+    tasks = collections.defaultdict(list, {cron["path"]: [] for cron in crons})
+    tasks.update({update["path"]: [] for update in updates_of if update["going"]})
     for task in scheduler.store.tasks.values():
-        path = path_of(job_of(task))
-        if is_within(path, where):
-            counts["jobs"][path][task["status"]] += 1
-    for path, count in counts["jobs"].items():
-        counts["roles"][path.partition("/")[0]].update(count, Jobs=1)
-    for group in counts.values():
-        for count in group.values():
-            count.update({title: sum(count[state] for state in states) for title, states in COLUMNS.items()})
-    shown = {"updates_of": updates(scheduler, where), "crons": crons, "quotas": list_quotas(scheduler, where)}
-    return {"columns": [*COLUMNS], **shown, **counts}
+        if is_within(path := path_of(job_of(task)), where):
+            tasks[path].append(task)
+    states = {path: judge_job(found, latest.get(path, []), scheduler.reasons) for path, found in sorted(tasks.items())}
+    roles = collections.defaultdict(collections.Counter)
+    for path, state in states.items():
+        roles[path.partition("/")[0]].update(jobs=1, trouble=state.is_trouble)
+    return {
+        "jobs": dict(sorted(states.items(), key=lambda job: job[1].rank)),
+        "roles": roles,
+        "updates_of": updates_of,
+        "crons": crons,
+        "quotas": list_quotas(scheduler, where),
+        "mesos": scheduler.stream.page if scheduler.stream else "",
+    }
 
 
 def list_tasks(scheduler: Any, where: list[str]) -> list[Fields]:
@@ -111,11 +116,8 @@ def job(scheduler, where):
     for instance, config in sorted(configs.items()):
         groups[json.dumps(config)].append(instance)
     reasons = {scheduler.reasons.get(task["assignedTask"]["taskId"]) for task in active}
-    over = list_ended_instances(active, ended)
     return {
-        "running": sum(task["status"] == "RUNNING" for task in active),
-        "finished": sum(task["status"] == "FINISHED" for task in over),
-        "wanted": count_wanted(active + over, updates_of),
+        "state": judge_job(tasks, updates_of, scheduler.reasons),
         "failure": find_failure(ended),
         "success": max(filter(has_succeeded, ended), key=read_last_time, default=None),
         "waiting": sorted(filter(None, reasons)),
@@ -130,54 +132,10 @@ def job(scheduler, where):
     }
 
 
-def read_last_time(task: Fields) -> int:
-    return task["taskEvents"][-1]["timestamp"]
-
-
-def list_ended_instances(active: list[Fields], ended: list[Fields]) -> list[Fields]:
-    """Return the last task of each instance that has ended for good, while the rest of a one-off or cron job goes on."""
-    if not active or active[0]["assignedTask"]["task"]["isService"]:
-        return []
-    ancestors = {task["assignedTask"]["taskId"]: task for task in ended}
-    first = active[0]
-    while first.get("ancestorId") in ancestors:
-        first = ancestors.pop(first["ancestorId"])
-    last = {task["assignedTask"]["instanceId"]: task for task in [*reversed(ended), *active]}
-    over = [task for task in last.values() if task["status"] in ("FINISHED", "FAILED")]
-    return [
-        task for task in over if read_last_time(task) > first["taskEvents"][0]["timestamp"]
-    ]  # not of an earlier run
-
-
-def count_wanted(tasks: list[Fields], updates_of: list[Fields]) -> int:
-    """Return how many instances a job has, including the instances that an update has yet to start."""
-    instances = {task["assignedTask"]["instanceId"] for task in tasks}
-    for update in (update for update in updates_of if update["going"]):
-        before = {instance for group, _config in update["before"] for instance in group}
-        instances |= before if update["back"] else {*update["instances"]} - {*update["remove"]}
-    return len(instances)
-
-
-def find_failure(ended: list[Fields]) -> Fields | None:
-    """Return the task that has failed last, and its reason. A service that ends by itself has failed too."""
-    failed = [task for task in ended if task["status"] in COLUMNS["Failed"] or has_quit(task)]
-    if not (task := max(failed, key=lambda task: task["taskEvents"][-1]["timestamp"], default=None)):
-        return None
-    reason = "The service ended by itself" if has_quit(task) else summarize_reason(task)
-    return {"task": task, "reason": reason or task["status"]}
-
-
-def has_finished_by_itself(task: Fields) -> bool:
-    stopped = any(event["status"] in COLUMNS["Stopping"] for event in task["taskEvents"])
-    return task["status"] == "FINISHED" and not stopped
-
-
-def has_quit(task: Fields) -> bool:
-    return has_finished_by_itself(task) and task["assignedTask"]["task"]["isService"]
-
-
-def has_succeeded(task: Fields) -> bool:
-    return has_finished_by_itself(task) and not task["assignedTask"]["task"]["isService"]
+def split_advice(message: str) -> tuple[str, str, int | None]:
+    """Return an update's message without its advice, the command of that advice, and its instance."""
+    found = ADVICE.search(message)
+    return (message[: found.start()], found[1], int(found[2])) if found else (message, "", None)
 
 
 def describe_event(task: Fields, event: Fields) -> str:
@@ -194,7 +152,9 @@ def update(scheduler: Any, where: list[str], update_id: str) -> Fields | None:
     if new := [instance for instance in found["instances"] if instance not in found["remove"]]:
         configurations.append(describe_config(found["config"], new, "After: instances"))
     tasks = [task for task in list_tasks(scheduler, where) if task.get("update") == update_id]
-    return {"update": found, "tasks": tasks, "reasons": scheduler.reasons, "configurations": configurations}
+    crashed = [task for task in reversed(tasks) if task["status"] == "FAILED" or has_quit(task)]
+    shown = {"tasks": tasks, "failed": {task["assignedTask"]["instanceId"]: task for task in crashed}}
+    return {"update": found, "reasons": scheduler.reasons, "configurations": configurations, **shown}
 
 
 def describe_resources(config: Fields) -> str:
@@ -217,10 +177,13 @@ def describe_config(config: Fields, instances: list[int], heading: str = "Instan
 
 
 def agents(scheduler):
-    """(name, what is kept of it, its attributes as text, the number of its tasks, its size) of each host."""
+    """(name, what is kept of it, its attributes as text, the number of its tasks, what they reserve, its size) of each host."""
     for name, host in sorted(scheduler.store.tables["hosts"].items()):
         attributes = "; ".join(f"{k}: {', '.join(values)}" for k, values in host["attributes"].items() if k != "host")
-        yield name, host, attributes, len(maintenance.on(scheduler, name)), scheduler.sizes.find(name)
+        tasks, used = maintenance.on(scheduler, name), dict.fromkeys(offers.SCALARS, 0.0)
+        for task in tasks:
+            scheduler.sizes.add_task(used, task)
+        yield name, host, attributes, len(tasks), used, scheduler.sizes.find(name)
 
 
 def maintenance_by_mode(scheduler):

@@ -6,9 +6,9 @@ import json
 import time
 from typing import Any
 
+from ...common.copies import is_copy
 from ...common.reasons import HEALTHY, summarize_reason
 from ...common.states import KEY, TERMINAL
-from ..copies import is_copy
 from ..exit_codes import BAD_PARAMETER, FAILED, Exit, tell
 from ..watch_time import find_least_watch
 from .command import (

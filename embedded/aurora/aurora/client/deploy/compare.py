@@ -6,9 +6,9 @@ import json
 from collections.abc import Callable, Hashable
 from typing import Any, NamedTuple
 
+from ...common.copies import is_copy
 from ..commands.command import spans
 from ..commands.updates import lines
-from ..copies import is_copy
 from . import runs
 from .health import CRASHED
 from .scope import within
