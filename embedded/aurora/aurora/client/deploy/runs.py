@@ -67,10 +67,13 @@ def list_last_run(tasks: list[Plain]) -> list[Plain]:
     return [history[-1] for history in group_by_instance(run).values()]
 
 
+def read_newest(record: Plain) -> int:
+    return record["newest" if "newest" in record else "started"]
+
+
 def is_current(record: Plain, tasks: list[Plain]) -> bool:
     """Return whether no task is active, or newer than the record."""
-    newest = record.get("newest", record["started"])
-    return all(task["status"] in TERMINAL and created(task) <= newest for task in tasks)
+    return all(task["status"] in TERMINAL and created(task) <= read_newest(record) for task in tasks)
 
 
 def make_record(digest: str, count: int, tasks: list[Plain], old: Plain) -> Plain:
@@ -81,7 +84,7 @@ def make_record(digest: str, count: int, tasks: list[Plain], old: Plain) -> Plai
     started = max(launches, default=old["started"] if same else min(map(created, tasks)))
     if same and started <= old["started"] and len(last) < old["instances"]:
         return old  # the scheduler has forgotten some instances, and the failed one may be among them
-    if same and old["end"] == FINISHED and newest <= old.get("newest", old["started"]):
+    if same and old["end"] == FINISHED and newest <= read_newest(old):
         return old  # the file has more instances now, or the tasks are from a backup
     if old.get("started", 0) > newest + ONE_LAUNCH:  # a restore has brought back an earlier run
         return old
