@@ -30,3 +30,10 @@ EXAMPLES = r"""
   aurora.cluster.preflight:
     step: options
 """
+
+RETURN = r"""
+msg:
+  description: The problems, one on each line.
+  returned: failure
+  type: str
+"""
