@@ -27,13 +27,11 @@ class Scheduler:
         self.waiting: set[str] = set()
         self.unwanted: set[str] = set()
         self.changes: list[str] = []
-        self.beside: dict[str, str] = {}  # call -> what is said with its result
 
     def __call__(self, call: str, arguments: dict) -> tuple[int, bytes]:
         try:
             result = getattr(self, call)(**arguments)
-            details = [{"message": self.beside[call]}] if call in self.beside else []
-            said = {"responseCode": "OK", "result": result, "details": details}
+            said = {"responseCode": "OK", "result": result, "details": []}
         except Declined as error:
             said = {"responseCode": "INVALID_REQUEST", "details": [{"message": str(error)}]}
         return 200, wire.pack(wire.Message(call, wire.ANSWER, 0, {"success": said}), wire.JSON)
