@@ -25,7 +25,8 @@ def was_ended_by_check(task: Task) -> bool:
 
 def ask_agent(command: Command, host: str, names: list[str]) -> dict[str, Check]:
     """Return task -> its last check. No task is left out."""
-    found, absent = {}, make_unknown("The agent has recorded no check. Its executor or observer may be too old")
+    found: dict[str, Check | None] = {}
+    absent = make_unknown("The agent has recorded no check. Its executor or observer may be too old")
     try:
         observer = Observer(command.cluster, host, command.api.leader(), PATIENCE)
         try:

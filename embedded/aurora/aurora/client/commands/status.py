@@ -172,8 +172,6 @@ def show(task: Task) -> None:
     print(f"\tTask {key}, instance: {assigned['instanceId']}, {where}")
     if reason := task.get("pendingReason"):
         print(f"\t  reason: {reason}")
-    if health := describe_health(task):
-        print(f"\t  health check: {health}")
     amounts = {name: value for resource in config["resources"] for name, value in resource.items()}
     shown = [f"{UNITS[name][0]}: {amounts[name]}{UNITS[name][1]}" for name in UNITS if name in amounts]
     print(f"\t  {', '.join(shown)}")
@@ -183,6 +181,8 @@ def show(task: Task) -> None:
     print(f"\t  task id: {assigned['taskId']}\n\t  events:")
     for event in task["taskEvents"]:
         print(f"\t   {moment(event['timestamp'])} {event['status']}: {event.get('message') or ''}")
+    if health := describe_health(task):
+        print(f"\t  health check: {health}")
     if config.get("metadata"):
         print("\t  metadata:")
         for item in config["metadata"]:
