@@ -5,11 +5,15 @@ import json
 import os
 import re
 import shutil
+import threading
 
 import jinja2
 import pytest
+from aurora.common import web
+from aurora.observer import index, observer
 from conftest import REPO, get, started, until
 from playwright.sync_api import expect, sync_playwright
+from test_observer import write_ours
 from test_scheduler import SERVICE, offer, report
 from test_security import write
 
@@ -209,6 +213,26 @@ def test_rotated_log_is_read_from_its_start_and_tells_of_its_end(cluster, page, 
     page.screenshot(path=tmp_path / "end.png")
     click(page, "run 1")
     expect(page.locator("header")).to_contain_text("run 1")
+
+
+def test_very_long_log_is_read_in_parts(page, tmp_path):
+    logs = write_ours(tmp_path, "long") / "sandbox/.logs/one/0"
+    logs.mkdir(parents=True)
+    (logs / "stdout").write_text(text := "".join(f"{number:099}\n" for number in range(6000)))
+    templates = web.templates("aurora.observer")
+    sources = templates.loader.mapping
+    sources |= {"page.css": "", "follow.html": sources["follow.html"].replace("8e6", "3e5")}
+    handler = type("Handler", (observer.Observer,), {"index": index.Index(tmp_path), "templates": templates})
+    with web.Server(("127.0.0.1", 0), handler) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        page.goto(f"http://127.0.0.1:{server.server_port}/logs/long/one/0/stdout?start=1")
+        expect(page.get_by_role("button")).to_be_visible()
+        first = page.locator("#log").text_content()
+        page.get_by_role("button").click()
+        expect(page.locator("#end")).to_be_visible()
+        assert first + page.locator("#log").text_content() == text
+        expect(page.get_by_role("button")).to_be_hidden()
+        server.shutdown()
 
 
 def test_wrong_password_is_named(cluster, page):
