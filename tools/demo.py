@@ -10,6 +10,7 @@ import http.client
 import json
 import os
 import secrets
+import shlex
 import signal
 import socket
 import subprocess
@@ -206,6 +207,15 @@ class Demo:
         self.wait_for("Aurora", lambda: is_serving(port, "/leaderhealth") and is_serving(observer, "/health"))
         self.pages |= {"Aurora": f"http://{IP}:{port}/scheduler", "Observer": f"http://{IP}:{observer}/"}
 
+    def write_client(self) -> str:
+        """Return a command that reaches only this demo. The user's own HOME may define a real cluster with the same name."""
+        root = shlex.quote(str(self.root))
+        path = self.write(
+            "aurora", f'#!/bin/sh\nHOME={root} AURORA_CONFIG_ROOT={root} exec {root}/usr/bin/aurora "$@"\n'
+        )
+        path.chmod(0o700)
+        return shlex.quote(str(path))
+
     def list_jobs(self, file: str) -> list[str]:
         """Return the keys of the file's jobs. If it names several clusters, the first cluster counts."""
         keys = self.run("aurora", "config", "list", file).rpartition("jobs=")[2].strip("[]\n").replace(",", " ").split()
@@ -260,6 +270,9 @@ def show(demo: Demo, file: str, keep: bool) -> None:
         return
     with contextlib.suppress(KeyboardInterrupt):
         print(f"Log in as {USER}. The password is in {demo.root}/password")
+        client = demo.write_client()
+        print("To use the client with these daemons, run in another terminal:")
+        print(f"  {client} job status {keys[0]}\n  {client} --help")
         print("Ctrl-C stops the daemons.")
         demo.wait_for("", lambda: False, float("inf"))
 

@@ -90,6 +90,8 @@ def test_a_user_keeps_an_own_job_although_ports_are_busy(place):
             for login, answer in (("operator:guess", "401"), (f"operator:{password}", "200"), ("", "401")):
                 answers = subprocess.check_output([*command, f"{mesos}state", *aurora], input=login, text=True)
                 assert answers.split() == [answer] * 3
+            printed = re.search(r"^  (.* job status .*)", said, re.MULTILINE)[1]
+            assert "status: RUNNING" in subprocess.check_output([*command[:5], "/bin/sh", "-c", printed], text=True)
         finally:
             demo.send_signal(signal.SIGINT)
     assert demo.returncode == 0
