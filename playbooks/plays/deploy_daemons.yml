@@ -8,6 +8,7 @@
 
 - name: Deploy the Mesos agents
   ansible.builtin.import_playbook: deploy_agents.yml
+  when: not _run_without_agents | default(false) # see hold_tasks.yml
 
 - name: Deploy the Aurora schedulers
   ansible.builtin.import_playbook: deploy_schedulers.yml

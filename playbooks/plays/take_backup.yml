@@ -1,6 +1,6 @@
 ---
 # Imported after the members were looked at, by playbooks that hold the lock on the cluster, with `_run_answering` where some machines may be silent.
-# The directory gets its name when it is whole.
+# The directory gets its name when it is complete.
 - name: Back up the cluster
   hosts: "{{ _run_answering | default('aurora_cluster') }}"
   gather_facts: false
@@ -30,7 +30,7 @@
         _run_refusals: "{{ __backup.refusals }}"
       when: _run_refusals | length > 0
 
-    # Its mode is for the backup alone: others may use the directory above it, or one that is made on the way there.
+    # Only the backup gets the mode, because others may use its parent directories.
     - name: Create the backup directory
       ansible.builtin.file:
         path: "{{ item.path }}"
@@ -71,15 +71,14 @@
           run_once: true
 
         - name: Ask the leading scheduler for its jobs # a restore names the running jobs that are not among them
-          aurora.cluster.aurora_reconciliation:
+          aurora.cluster.aurora_unfinished_tasks:
             schedulers: "{{ [__sources.aurora_scheduler] | aurora.cluster.members(hostvars, 'aurora_scheduler') }}"
-            masters: "{{ [__sources.mesos_master] | aurora.cluster.members(hostvars, 'mesos_master') }}"
-          check_mode: true
+            step: jobs
           register: __got_saved_jobs
           failed_when: false # a single scheduler is saved while it is down, too
-          delegate_to: "{{ __sources.aurora_scheduler | default(inventory_hostname) }}" # where it needs no proxy
+          delegate_to: &scheduler "{{ __sources.aurora_scheduler | default(inventory_hostname) }}" # where it needs no proxy
           run_once: true
-          when: "'aurora_scheduler' in __sources and 'mesos_master' in __sources"
+          when: "'aurora_scheduler' in __sources"
 
         - name: Save the leaders' state
           ansible.builtin.include_role:
@@ -90,6 +89,18 @@
             _common_saved_in: "{{ __part }}"
           loop: "{{ __sources | dict2items | selectattr('value', 'equalto', inventory_hostname) | map(attribute='key') }}"
           loop_control: {loop_var: __component}
+
+        - name: Ask for the tasks that were unfinished meanwhile # a restore must not repeat them
+          aurora.cluster.aurora_unfinished_tasks:
+            schedulers: "{{ groups['aurora_scheduler'] | select('in', ansible_play_hosts) | aurora.cluster.members(hostvars, 'aurora_scheduler') }}"
+            step: list
+            since: "{{ __got_saved_jobs.time }}"
+            timeout: 60 # the pause can cause an election
+          register: __got_saved_tasks
+          failed_when: false
+          delegate_to: *scheduler
+          run_once: true
+          when: __got_saved_jobs.time is defined
 
         - name: Describe the backup
           aurora.cluster.cluster_backup:

@@ -36,7 +36,7 @@ class ActionModule(Action):
             return {"refusals": backup.list_damaged_sources(self.sources, self.hostvars)}
         if options["step"] == "plan":
             return self.plan(options["directory"], options["keep"])
-        return {"manifest": self.make_manifest(options["directory"], variables["__got_saved_jobs"])}
+        return {"manifest": self.make_manifest(options["directory"], variables)}
 
     def plan(self, directory: str, keep: int | None) -> Values:
         if keep is not None and keep < 1:
@@ -52,10 +52,12 @@ class ActionModule(Action):
         outdated = sorted({*backup.cluster_backups(directory, self.cluster), *new})[:-keep] if keep else []
         return {"refusals": [], "path": path, "sources": self.sources, "outdated": outdated}
 
-    def make_manifest(self, directory: str, answer: Values) -> Values:
+    def make_manifest(self, directory: str, variables: Values) -> Values:
         files = backup.compute_checksums(directory, glob.glob("*.tar.gz", root_dir=directory))
         made = f"{datetime.now(UTC):%Y-%m-%dT%H:%M:%SZ}"
         manifest: Values = backup.backup_manifest(self.sources, self.hostvars, files, self.cluster, made)
-        if "job_keys" in answer:
+        if "job_keys" in (answer := variables["__got_saved_jobs"]):
             manifest["jobs"] = answer["job_keys"]
+        if "tasks" in (answer := variables["__got_saved_tasks"]):
+            manifest["unfinished_tasks"] = answer["tasks"]
         return manifest

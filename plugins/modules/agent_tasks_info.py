@@ -16,6 +16,12 @@ options:
     description: The agent's work directory.
     type: path
     required: true
+  ids:
+    description: The ids of tasks to look for.
+    type: list
+    elements: str
+    default: []
+    version_added: 3.0.0
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes
   - aurora.cluster.attributes
@@ -34,21 +40,46 @@ tasks:
   type: list
   elements: str
   sample: [www-data/prod/shop]
+running_ids:
+  description: Those of O(ids) that run.
+  returned: success
+  type: list
+  elements: str
+  version_added: 3.0.0
+finished_ids:
+  description: Those of O(ids) that have finished. The agent forgets a task with its sandbox.
+  returned: success
+  type: list
+  elements: str
+  version_added: 3.0.0
 """
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
-from ansible_collections.aurora.cluster.plugins.module_utils._stored.agent import list_running_tasks
+from ansible_collections.aurora.cluster.plugins.module_utils._stored.agent import (
+    find_running_tasks,
+    list_finished_tasks,
+)
 
 
 @reported
 def main() -> None:
-    module = AnsibleModule(argument_spec={"directory": {"type": "path", "required": True}}, supports_check_mode=True)
+    module = AnsibleModule(
+        argument_spec={
+            "directory": {"type": "path", "required": True},
+            "ids": {"type": "list", "elements": "str", "default": []},
+        },
+        supports_check_mode=True,
+    )
+    directory, ids = module.params["directory"], set(module.params["ids"])
     try:
-        tasks = list_running_tasks(module.params["directory"])
+        running = find_running_tasks(directory)
+        finished = list_finished_tasks(directory, ids)
     except OSError as error:
         module.fail_json(msg=f"Cannot tell which tasks run: {error}")
-    module.exit_json(changed=False, tasks=tasks)
+    module.exit_json(
+        changed=False, tasks=sorted(running.values()), running_ids=sorted(ids & {*running}), finished_ids=finished
+    )
 
 
 if __name__ == "__main__":

@@ -15,7 +15,7 @@ options:
   step:
     description:
       - V(read) returns a backup's C(path) and C(manifest), a C(survivor), or a C(refusal).
-      - V(check) returns the C(components) that get the backup, the C(loss) to confirm, and the C(options) that resume the run.
+      - V(check) returns the C(components) that get the backup, the C(loss) to confirm, the C(work) to hold back, and the C(options) that resume the run.
       - V(report) returns the C(summary), and any C(failure).
     type: str
     choices: [read, check, report]
@@ -25,6 +25,9 @@ options:
     type: str
   over_tasks:
     description: For V(check), the value of C(restore_over_tasks).
+    type: bool
+  start_unfinished:
+    description: For V(check), the value of C(restore_start_unfinished).
     type: bool
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes

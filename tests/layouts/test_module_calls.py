@@ -30,7 +30,7 @@ PACKAGES = {
     "aurora-tools": "devtools_package_version",
 }
 FIRST_CALLS, UNCHANGED_CALLS = 70, 14
-OPERATION_CALLS = {"plan": 6, "status": 12, "site": 8, "backup": 26}
+OPERATION_CALLS = {"plan": 6, "status": 12, "site": 8, "backup": 27}
 
 
 @pytest.fixture

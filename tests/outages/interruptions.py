@@ -35,7 +35,7 @@ STRETCHES = {
     ],
     "restore": [
         [("Stop the daemons on", 1), ("Move the state aside", 1)],
-        [("Move the state aside", 2), ("Start the agent again", 1)],
+        [("Move the state aside", 2), ("Record that the members have their state", 1)],
         [("Gather facts about the member again", 1), ("Write the configuration", 1)],
         [("Write the configuration", 2), ("Write the configuration", 3)],
         [("Write the configuration", 4), ("Find the leading master", 1)],
@@ -135,7 +135,7 @@ def interrupt_restore(cluster: Cluster, seed: int) -> None:
     cluster.play("backup", backup_directory=str(directory))
     if (created := workload.submit(cluster, client, "job create", LATER, client)).status:
         raise Failed(f"no job can be created: {created.said[-300:]}")
-    options = {"restore_over_tasks": True, "aurora_cluster_confirm": "example"}
+    options = {"restore_over_tasks": True, "restore_start_unfinished": True, "aurora_cluster_confirm": "example"}
     kill_and_finish(cluster, "restore", seed, restore_from=str(max(directory.glob("example-*"))), **options)
     if LATER in cluster.run_on(client, "aurora job list example/www-data") or workload.find_lost_jobs(cluster):
         raise Failed("the jobs are not those of the backup")

@@ -315,6 +315,16 @@ def test_what_has_no_effect_is_said(server):
     assert server.tasks(jobName="web")[0]["assignedTask"]["task"]["production"] is True
 
 
+def test_only_a_launched_task_is_forced_to_finish(server):
+    server.call("createJob", description={**JOB, "taskConfig": {**TASK, "isService": False}, "instanceCount": 1})
+    task_id = server.tasks(jobName="web")[0]["assignedTask"]["taskId"]
+    assert "launched" in refusal(server.call("forceTaskState", taskId=task_id, status="FINISHED"))
+    server.turn(1)
+    assert "FINISHED" in refusal(server.call("forceTaskState", taskId=task_id, status="FAILED"))
+    assert server.call("forceTaskState", taskId=task_id, status="FINISHED")["responseCode"] == "OK"
+    assert [task["status"] for task in server.tasks(jobName="web")] == ["FINISHED"]
+
+
 def test_missing_arguments_and_calls_are_named(server):
     assert server.call("killTasks", message="x")["responseCode"] == "ERROR"
     assert "'job'" in server.call("killTasks", message="x")["details"][0]["message"]

@@ -30,6 +30,7 @@ from conftest import (
     tasks,
     wait_for_all_schedulers,
 )
+from finished_work import check_restore_of_batch
 from kept_state import CREATED, create_cron_and_quota, list_updates, read_cron_and_quota, spoil_cron_and_quota
 from killed_schedulers import kill_standby_and_leader
 from scenario import ROOT
@@ -191,6 +192,10 @@ def test_a_restore_ends_when_all_tasks_run(backup):
     assert "90mins" in CLUSTER.machine("one").check_output("cat /etc/default/aurora-scheduler-cluster")
     assert f"All {COUNT} tasks are running." in said
     assert len(tasks()[0].keys() - before.keys()) == COUNT
+
+
+def test_a_restore_starts_no_finished_work_again(tmp_path):
+    check_restore_of_batch(CLUSTER, tmp_path)
 
 
 def test_the_embedded_scheduler_takes_over_the_jobs_and_gives_them_back(clients):

@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 from conftest import CLUSTER, NAMES, agents, task, znode
+from finished_work import check_restore_of_batch
 from scenario import PLAIN, ROOT
 
 pytestmark = pytest.mark.operation
@@ -149,3 +150,7 @@ def test_what_was_taken_off_the_machines_comes_back_from_the_backup(backup):
     while (now := task())[0] != "RUNNING" or now[1] == was:
         assert time.monotonic() < deadline, now
         time.sleep(1)
+
+
+def test_a_restore_starts_no_finished_work_again(tmp_path):
+    check_restore_of_batch(CLUSTER, tmp_path)

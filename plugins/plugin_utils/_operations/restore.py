@@ -19,6 +19,12 @@ def list_missing_jobs(running: Iterable[str], jobs: list[str]) -> list[str]:
     return [name for name in running if name.count("/") == 2 and name not in jobs]
 
 
+def find_job_holder(manifest: Mapping[str, Any]) -> str:
+    """Return the ensemble whose state has the jobs of a backup."""
+    is_embedded = manifest["components"].get("aurora_scheduler", {}).get("kind") == "embedded"
+    return "zookeeper" if is_embedded else "aurora_scheduler"
+
+
 def describe_running(
     running: list[str], manifest: Mapping[str, Any], restored: list[str], lost: Collection[str] = ()
 ) -> str:
@@ -30,8 +36,7 @@ def describe_running(
         return ""
     if "jobs" not in manifest:  # before 1.2.0, or the scheduler did not answer
         return f"These running tasks may be missing from the backup: {', '.join(running)}."
-    is_embedded = manifest["components"].get("aurora_scheduler", {}).get("kind") == "embedded"
-    holder = "zookeeper" if is_embedded else "aurora_scheduler"
+    holder = find_job_holder(manifest)
     replaces_jobs = holder in restored
     if not (missing := list_missing_jobs(running, manifest["jobs"])):
         if holder in lost or (lost and not replaces_jobs):  # the restore takes nothing more from the jobs

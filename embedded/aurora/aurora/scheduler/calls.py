@@ -273,6 +273,15 @@ def prune_tasks(scheduler: Scheduler, query: Fields) -> Answer:
     return None
 
 
+def force_task_state(scheduler: Scheduler, taskId: str, status: str) -> Answer:
+    """A restore ends the tasks that have finished since its backup so."""
+    task = scheduler.store.tasks.get(taskId)
+    if status != "FINISHED" or not task or task["status"] not in LAUNCHED:
+        raise Refused("The embedded scheduler can force only the state FINISHED, and only on a launched task")
+    scheduler.transition(task, status, "The state was forced")
+    return None
+
+
 def reconcile(scheduler: Scheduler, settings: Fields | None = None) -> Answer:
     """Ask for each task, all at once: there is no batchSize here."""
     scheduler.reconcile(scheduler.tasks(*LAUNCHED))
@@ -307,6 +316,7 @@ CHANGING: dict[str, Call] = {
 ADMIN: dict[str, Call] = {
     "drainHosts": set_mode("DRAINING", "drainHostsResult"),
     "endMaintenance": set_mode("NONE", "endMaintenanceResult"),
+    "forceTaskState": force_task_state,
     "listBackups": list_backups,
     "maintenanceStatus": maintenance_status,
     "performBackup": perform_backup,

@@ -16,7 +16,10 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils._stored import leveldb
-from ansible_collections.aurora.cluster.plugins.module_utils._stored.agent import list_running_tasks
+from ansible_collections.aurora.cluster.plugins.module_utils._stored.agent import (
+    find_running_tasks,
+    list_finished_tasks,
+)
 from ansible_collections.aurora.cluster.plugins.module_utils._stored.damage import count_holes, find_missing_logs
 from ansible_collections.aurora.cluster.plugins.module_utils._stored.history import (
     History,
@@ -177,9 +180,22 @@ def test_only_tasks_with_a_living_executor_run(tmp_path):
         (run / "tasks/id/task.info").write_bytes(b"\x0a\0\0\0\x0a\x08" + name.encode())
         (run / "pids").mkdir()
         (run / "pids/forked.pid").write_text(str(pid))
-    assert list_running_tasks(str(tmp_path)) == ["a/b/runs"]
+    assert find_running_tasks(str(tmp_path)) == {"id": "a/b/runs"}
     (tmp_path / "meta/boot_id").write_text("an earlier boot")
-    assert list_running_tasks(str(tmp_path)) == []
+    assert find_running_tasks(str(tmp_path)) == {}
+
+
+def test_only_its_update_proves_that_a_task_has_finished(tmp_path):
+    def record(state):
+        return b"\x08\0\0\0" + b"\x08\0\x12\x04\x22\x02\x10" + bytes([state])
+
+    begun = record(1) + b"\x02\0\0\0\x08\x01"  # RUNNING, and its acknowledgement
+    files = {"done": begun + record(2), "other": record(2), "failed": begun + record(3), "cut": record(2)[:-1]}
+    for name, data in files.items():
+        task = tmp_path / f"meta/slaves/S0/frameworks/f/executors/{name}/runs/latest/tasks/{name}"
+        task.mkdir(parents=True)
+        (task / "task.updates").write_bytes(data)
+    assert list_finished_tasks(str(tmp_path), {"done", "failed", "cut", "absent"}) == ["done"]
 
 
 def test_a_slow_disk_has_not_lost_its_logs(samples, monkeypatch):
