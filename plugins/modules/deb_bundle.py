@@ -49,12 +49,14 @@ downloaded:
   elements: str
 """
 
+import functools
 import os
 import shutil
 import tempfile
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils import _debs
+from ansible_collections.aurora.cluster.plugins.module_utils._apt.calls import Hung, run_refresh
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 from ansible_collections.aurora.cluster.plugins.module_utils._durable import sync_file_systems, write_file
 
@@ -92,7 +94,13 @@ class Apt:
             stream.write(text)
 
     def run(self, *arguments: str) -> None:
-        status, out, error = self.module.run_command([*self.command, *arguments], environ_update={"LC_ALL": "C.UTF-8"})
+        run = self.module.run_command
+        if arguments == ("update",):
+            run = functools.partial(run_refresh, run)
+        try:
+            status, out, error = run([*self.command, *arguments], environ_update={"LC_ALL": "C.UTF-8"})
+        except Hung as hung:
+            self.module.fail_json(msg=str(hung))
         # apt-get update warns of a source that it cannot reach, and goes on without it.
         failures = [line for line in error.splitlines() if line.startswith(("E: ", "W: Failed"))]
         if status or failures:

@@ -5,8 +5,11 @@
 from __future__ import annotations
 
 import contextlib
+import functools
 import os
 import re
+import signal
+import socket
 import time
 from collections.abc import Callable, Iterator
 from typing import NamedTuple
@@ -39,6 +42,7 @@ OPTIONS = (
 )
 # apt's own DPkg::Lock::Timeout covers neither the lock of the lists nor that of the downloads.
 PATIENCE, PAUSE = 600, 1
+REFRESH_LIMIT = 600  # seconds for each of two tries. apt's own time limits do not end every hang.
 LOCKED = re.compile(r"^E: Could not get lock |^dpkg: error: .* locked by another process", re.MULTILINE)
 BAD_SOURCE = (
     "Check the machine's network and proxy, or correct or disable that source in /etc/apt/sources.list or /etc/apt/sources.list.d. "
@@ -61,6 +65,10 @@ class Locked(Failed):
     """Another process has held a lock for too long."""
 
 
+class Hung(Failed):
+    """The refresh of the package lists has not ended."""
+
+
 class Forbidden(Failed):
     """A hold or a pin of the machine forbids the change, so another source would not help."""
 
@@ -72,6 +80,17 @@ class Offer(NamedTuple):
     candidate: str
     priorities: dict[str, int]
     sources: dict[str, set[str]]
+
+
+def run_refresh(run: Callable, words: list[str], **options: object) -> tuple[int, str, str]:
+    """Run `apt-get update` with a time limit, and once more after that. No other command gets a limit, because it may run dpkg."""
+    for _try in range(2):
+        status, output, errors = run(["timeout", "--kill-after=10", str(REFRESH_LIMIT), *words], **options)
+        if status not in (124, -signal.SIGKILL):  # timeout sends SIGKILL to itself too
+            return status, output, errors
+    raise Hung(
+        f"`apt-get update` on {socket.gethostname()} did not end within {REFRESH_LIMIT} s, in two tries. {BAD_SOURCE}"
+    )
 
 
 def is_locked(path: str) -> bool:
@@ -130,11 +149,12 @@ class Apt:
         self.run = run
         self.options = [f"--option={option}" for option in (*OPTIONS, *options)]
 
-    def call(self, *words: str, may_fail: bool = False) -> str:
+    def call(self, *words: str, may_fail: bool = False, refreshes: bool = False) -> str:
         """Return the output of a command, which is repeated while another process holds one of the locks."""
         until = time.monotonic() + PATIENCE
+        run = functools.partial(run_refresh, self.run) if refreshes else self.run
         while True:
-            status, *texts = self.run([*words], environ_update=ENVIRONMENT)
+            status, *texts = run([*words], environ_update=ENVIRONMENT)
             # A package's script may print any bytes, but Ansible accepts only UTF-8 in a result.
             output, errors = (text.encode("utf-8", "surrogateescape").decode("utf-8", "replace") for text in texts)
             locked = bool(status and LOCKED.search(errors))
@@ -150,7 +170,7 @@ class Apt:
 
     def get(self, *words: str, may_fail: bool = False) -> str:
         """Run apt-get."""
-        return self.call("apt-get", *self.options, *words, may_fail=may_fail)
+        return self.call("apt-get", *self.options, *words, may_fail=may_fail, refreshes=words[0] == "update")
 
     def refresh(self, strict: bool = False) -> None:
         """Update the package lists. strict: whether an archive that does not answer is an error."""
@@ -159,7 +179,7 @@ class Apt:
         except Failed as error:
             if RENAMED.search(str(error)):
                 raise Failed(f"{str(error).rstrip('.')}. {ACCEPT_RENAMED}") from error
-            if not strict or isinstance(error, Locked):  # an installation adds a remedy of its own
+            if not strict or isinstance(error, (Locked, Hung)):  # an installation adds a remedy of its own
                 raise
             raise Failed(f"{str(error).rstrip('.')}. {advise_new_key(str(error)) or BAD_SOURCE}") from error
 

@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import fcntl
+import socket
 import subprocess
 import sys
 from pathlib import Path
@@ -50,6 +51,42 @@ def test_a_lock_that_stays_is_reported(machine, monkeypatch):
         fcntl.lockf(lock, fcntl.LOCK_EX)
         with pytest.raises(Failed, match=r"after waiting 0 s.*held by process"):
             machine.apt.refresh()
+
+
+@pytest.mark.parametrize("hangs", [1, 2])
+def test_a_refresh_that_hangs_gets_one_more_try(machine, hangs):
+    machine.publish("main", ("tool", "1"))
+    hook = f"echo >>{machine.root}/tries; [ $(wc -l <{machine.root}/tries) -gt {hangs} ] || sleep 600"
+    machine.write("etc/apt/apt.conf.d/hang", f'APT::Update::Pre-Invoke:: "{hook}";')
+    limits = iter(["1", "1" if hangs == 2 else "600"])  # only a try that hangs has to be short
+
+    def run(words, **more):
+        assert words[:3] == ["timeout", "--kill-after=10", "600"]
+        tries = (machine.root / "tries").read_text() if (machine.root / "tries").exists() else ""
+        answer = run_command([*words[:2], next(limits), *words[3:]], **more)
+        machine.write("tries", tries + "\n")  # a busy computer may not have reached the hook
+        return answer
+
+    if hangs == 1:
+        Apt(run).refresh(strict=True)
+    else:
+        with pytest.raises(
+            Failed, match=rf"on {socket.gethostname()} did not end within 600 s, in two tries. Check the"
+        ):
+            Apt(run).refresh(strict=True)
+    assert list(limits) == []
+
+
+def test_an_installation_has_no_time_limit(machine):
+    machine.publish("main", ("tool", "1"))
+    programs = set()
+
+    def run(words, **more):
+        programs.add(words[0])
+        return run_command(words, **more)
+
+    packages.install(Apt(run), ["tool"])
+    assert ("apt-get" in programs, "timeout" in programs) == (True, False)
 
 
 def test_a_source_that_fails_is_named_with_the_remedy(machine):
