@@ -19,16 +19,18 @@
     _run_operation: reconfigure
 
 - name: Plan the drains
-  hosts: "{{ query('aurora.cluster.plan', 'renewed_agents') }}"
+  hosts: "{{ query('aurora.cluster.plan', 'lock_holders', '__aurora_cluster_plan') }}"
   gather_facts: false
   strategy: ansible.builtin.linear
   any_errors_fatal: true
   become: true
   tasks:
-    - name: Show which jobs can delay a drain
-      ansible.builtin.include_role:
-        name: aurora.cluster.mesos_slave
-        tasks_from: _drain_plan
+    - name: Check what the drains mean for the jobs
+      ansible.builtin.include_tasks: plays/tasks/plan_drains.yml
+      vars:
+        __renewed: "{{ __aurora_cluster_plan.rows | selectattr('turn', 'equalto', 'renew') | map(attribute='host') }}"
+        mesos_slave_drain_agents: "{{ __renewed | aurora.cluster.agent_names(hostvars) }}"
+      when: __renewed | length > 0
 
 # An agent's name may be what changes.
 - name: Write the hosts files

@@ -30,10 +30,8 @@
             playbook again, and only then remove it.
       when: __missing | length > 0
 
-    - name: Show which jobs can delay a drain
-      ansible.builtin.include_role:
-        name: aurora.cluster.mesos_slave
-        tasks_from: _drain_plan
+    - name: Check what the drains mean for the jobs
+      ansible.builtin.include_tasks: plays/tasks/plan_drains.yml
       vars:
         __mesos_slave_together: true
         mesos_slave_drain_agents: "{{ __aurora_cluster_machines | aurora.cluster.agent_names(hostvars) }}"
@@ -43,6 +41,7 @@
         name: aurora.cluster.mesos_slave
         tasks_from: drain
       vars:
+        __mesos_slave_planned: true
         mesos_slave_drain_agents: "{{ __aurora_cluster_machines | aurora.cluster.agent_names(hostvars) }}"
 
 - name: Remove Mesos agents
@@ -58,6 +57,8 @@
       ansible.builtin.include_role:
         name: aurora.cluster.mesos_slave
         tasks_from: absent
+      vars:
+        __mesos_slave_planned: true
 
     - name: Uninstall the load balancer that served only the agent's tasks
       ansible.builtin.include_role:

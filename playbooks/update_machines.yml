@@ -76,10 +76,8 @@
       ansible.builtin.include_tasks: plays/tasks/name_connections.yml
       when: inventory_hostname in __aurora_cluster_updates.balancers
 
-    - name: Show which jobs can delay a drain
-      ansible.builtin.include_role:
-        name: aurora.cluster.mesos_slave
-        tasks_from: _drain_plan
+    - name: Check what the drains mean for the jobs
+      ansible.builtin.include_tasks: plays/tasks/plan_drains.yml
       vars:
         mesos_slave_drain_agents: "{{ __aurora_cluster_updates.drains | aurora.cluster.agent_names(hostvars) }}"
         __mesos_slave_drain_batches: "{{ __aurora_cluster_updates.batches }}"

@@ -13,8 +13,9 @@ all:
     aurora_cluster_secrets_directory: "{{ instances_local_directory }}/secrets" # destroy removes it
     aurora_cluster_packages: {directory: "{{ inventory_dir }}/../../.cache/packages"}
     aurora_cluster_job_roles:
-      shop: {uid: 2001, directories: ["agent1:/srv/shop"]}
+      shop: {uid: 2001, directories: ["agent1:/srv/shop"], files_may_stay: true}
     cluster_balancer_routes: {"*": shop/prod/hello_web}
+    mesos_slave_drain_wait: 5 # the tests' dump never ends
     mesos_slave_serial: 2
     mesos_slave_resources: {cpus: 2, mem: 768, disk: 2048}
     zookeeper_java_options: -Xms128m -Xmx256m -XX:TieredStopAtLevel=1 # it does not run long enough for the optimising compiler

@@ -29,4 +29,14 @@
       ansible.builtin.include_role:
         name: aurora.cluster.mesos_slave
         tasks_from: leave
+      vars:
+        __mesos_slave_planned: true
+        __mesos_slave_rolling: true
   roles: [aurora.cluster.mesos_slave]
+  post_tasks:
+    - name: Wait for the moved services
+      ansible.builtin.include_role:
+        name: aurora.cluster.mesos_slave
+        tasks_from: _wait_for_services
+      vars:
+        __mesos_slave_former_names: "{{ __mesos_slave_drained.agents }}"

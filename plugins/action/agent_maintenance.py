@@ -8,14 +8,14 @@ import time
 from typing import Any
 
 from ansible.utils.display import Display
+from ansible_collections.aurora.cluster.plugins.module_utils._agents.maintenance_options import OPTIONS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Action
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.drain import Drain
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.drain_progress import (
     Deadline,
     Progress,
     describe_timeout,
 )
-from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.drain_turns import drain_in_turn
-from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.output import show_progress
 
 PAUSE = 2  # seconds between two steps
 TAKING_OVER = 120  # seconds in which another master or scheduler has to lead, or the only one again
@@ -26,29 +26,31 @@ class ActionModule(Action):
     def run(self, tmp: None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result = super().run(tmp, task_vars)
         self.task_vars = task_vars
-        state, agents = self._task.args.get("state"), self._task.args.get("agents")
-        if state == "drained" and self._task.args.get("in_turn") and not self._task.check_mode:
-            return {**result, **drain_in_turn(agents, self.reach_state, self.wait_for_routes)}
-        return {**result, **self.reach_state(state, agents)}
+        _checked, self.options = self.validate_argument_spec(OPTIONS)
+        state, agents = self.options["state"], self.options["agents"]
+        drain = Drain(self.options, self.reach_state, self.check_routes)
+        if state == "settled":
+            return {**result, **drain.wait_for_services()}
+        if state == "drained" and not self._task.check_mode:
+            return {**result, **drain.run(), "agents": agents}
+        return {**result, **self.reach_state(state, agents), "agents": agents}
 
-    def wait_for_routes(self, agent: str) -> dict[str, Any]:
-        given = self._task.args
-        show_progress(f"{agent} is drained next, when the instances that have moved answer")
-        limits = {"timeout": given.get("timeout", 600), "overload": given.get("overload", False)}
+    def check_routes(self, agents: list[str], **more: object) -> dict[str, Any]:
+        limits = {name: self.options[name] for name in ("timeout", "overload")}
         return self._execute_module(
             module_name="aurora.cluster.route_info",
-            module_args={**given["in_turn"], **limits, "agents": [agent], "at_risk": True},
+            module_args={**self.options["routes"], **limits, "agents": agents, **more},
             task_vars=self.task_vars,
         )
 
-    def reach_state(self, state: str, agents: list[str]) -> dict[str, Any]:
+    def reach_state(self, state: str, agents: list[str], **more: object) -> dict[str, Any]:
         result: dict[str, Any] = {}
         drains = state == "drained" and not self._task.check_mode
-        deadline = Deadline(int(self._task.args.get("timeout", 600)))
+        deadline = Deadline(self.options["timeout"])
         self.progress = Progress()
         self.began = self.last_answer = time.monotonic()
         while True:
-            answer, waited = self.take_step({"state": state, "agents": agents, "overdue": deadline.overdue})
+            answer, waited = self.take_step({"state": state, "agents": agents, "overdue": deadline.overdue, **more})
             result.update(answer, changed=result.get("changed", False) or answer.get("changed", False))
             unknown = answer.get("unknown") or []
             may_register = unknown and drains and waited < REGISTERING

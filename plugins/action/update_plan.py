@@ -7,9 +7,15 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
+from ansible.utils.display import Display
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Action
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import cluster_members, cluster_name
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import (
+    cluster_members,
+    cluster_name,
+    members,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.drain_record import open_record
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import machine_updates, machines
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import read_hosts_once
 
@@ -20,12 +26,20 @@ CHOSEN, STARTED = "__aurora_cluster_chosen", "__aurora_cluster_started"
 class ActionModule(Action):
     def run(self, tmp: None = None, task_vars: Values | None = None) -> Values:
         result = super().run(tmp, task_vars)
-        steps = {"start": self.start, "list": self.list_updates, "plan": self.plan, "next": self.find_next_step}
-        _checked, given = self.validate_argument_spec({"step": {"choices": list(steps), "required": True}})
+        steps = {
+            "start": self.start,
+            "list": self.list_updates,
+            "plan": self.plan,
+            "next": self.find_next_step,
+            "wait": self.wait_for_tasks,
+        }
+        _checked, self.options = self.validate_argument_spec(
+            {"step": {"choices": list(steps), "required": True}, "ignored": {"type": "list", "default": []}}
+        )
         self.variables = task_vars or {}
         self.host, self.groups = self.variables["inventory_hostname"], self.variables["groups"]
         self.hostvars = read_hosts_once(self.variables["hostvars"])
-        return {**result, **steps[given["step"]]()}
+        return {**result, **steps[self.options["step"]]()}
 
     def call(self, module: str, **arguments: object) -> Values:
         return self._execute_module(f"aurora.cluster.{module}", plain(arguments), task_vars=self.variables)
@@ -64,3 +78,21 @@ class ActionModule(Action):
         if step["reboot"] and facts["inhibitors"]:
             return {"failed": True, "msg": f"{self.host}: {' '.join(facts['inhibitors'])}"}
         return {**step, "boot_id": facts["computer"][:36]}
+
+    def wait_for_tasks(self) -> Values:
+        with open_record() as record:
+            excused = [" ".join(name.rsplit("/", 1)) for name in record.excused]  # as aurora_reconciliation names them
+        daemons = {
+            option: members(self.groups[component], self.hostvars, component)
+            for option, component in (("schedulers", "aurora_scheduler"), ("masters", "mesos_master"))
+        }
+        answer = self.call("aurora_reconciliation", ignored=[*self.options["ignored"], *excused], **daemons)
+        if answer.get("failed") or not answer["waiting"]:
+            return answer
+        message = f"These tasks do not run after the update: {', '.join(answer['waiting'])}."
+        rows = [self.variables[machine_updates.PLAN]["rows"][host] for host in self.variables["ansible_play_batch"]]
+        drained = [row for row in rows if row["drain"]]
+        if not (drained and all(row["wish"]["overload"] for row in drained)):
+            return {**answer, "failed": True, "msg": message}
+        Display().warning(message)
+        return answer

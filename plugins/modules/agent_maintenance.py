@@ -11,6 +11,7 @@ version_added: 0.2.0
 short_description: (internal) Drain, reactivate or deregister Mesos agents
 description:
   - Runs on any machine that can reach the masters and schedulers.
+  - A drain first closes the agents, and waits for their one-off and cron tasks. In the end, it warns of moved tasks that do not run.
   - To drain agents, the module has Aurora move its tasks (C(drainHosts)), if there are O(schedulers), and then has Mesos kill the remaining tasks
     (C(DRAIN_AGENT)). It waits until the agents have no tasks, and shows on the terminal how many are left.
   - With the upstream scheduler, an agent that runs a job with an SLA policy is drained with C(slaDrainHosts). If a policy still protects a task after
@@ -22,10 +23,11 @@ options:
       - With V(drained), the agents have no tasks and get no new ones.
       - With V(active), they get tasks again.
       - With V(gone), they are deregistered from Mesos. Stop the agents first, because an agent that is V(gone) can never register again under its id.
-      - The action plugin uses the other values for O(in_turn). V(checked) only checks the free resources.
+      - With V(settled), the services run that this run has moved off the agents. Use it after the agents' return.
+      - The action plugin uses the other values. V(checked) only checks the free resources, and lists the tasks.
         With V(closed), the agents keep their tasks and get no new ones. V(open) undoes V(closed).
     type: str
-    choices: [drained, active, gone, checked, closed, open]
+    choices: [drained, active, gone, settled, checked, closed, open]
     required: true
   agents:
     description: The names under which the agents are registered. Names unknown to Mesos are skipped with a warning.
@@ -60,11 +62,21 @@ options:
     default: []
     suboptions: *member
   timeout:
-    description: Seconds to wait until the agents are drained.
+    description: Seconds to wait until the agents are drained, or V(settled).
     type: int
     default: 600
+  wait:
+    description: Seconds to wait for one-off and cron tasks, before O(timeout) begins.
+    type: int
+    default: 300
+    version_added: 3.0.0
+  rolling:
+    description: Whether V(settled) follows, so that the drain does not wait for the moved tasks.
+    type: bool
+    default: false
+    version_added: 3.0.0
   overload:
-    description: Whether to drain the agents even if the other agents lack the resources for all of their tasks. Some tasks then stay pending.
+    description: Whether to drain the agents even if the other agents lack the resources for all of their tasks. Some tasks then stay pending, and V(settled) only warns.
     type: bool
     default: false
   strict_sla:
@@ -74,11 +86,21 @@ options:
     version_added: 1.0.0
   in_turn:
     description:
-      - The options C(routes) and C(members) of M(aurora.cluster.route_info), to drain one agent after another.
+      - Whether to drain one agent after another.
       - All O(agents) are closed first. Each turn waits until the instances that have moved answer.
       - After a failure, the agents whose drain has not begun are reopened.
-    type: dict
+    type: bool
+    default: false
     version_added: 1.3.0
+  routes:
+    description: The options C(routes) and C(members) of M(aurora.cluster.route_info), which runs before each turn and after O(wait).
+    type: dict
+    version_added: 3.0.0
+  moved:
+    description: Internal. The tasks that the action plugin has seen before the drain.
+    type: list
+    elements: dict
+    version_added: 3.0.0
   overdue:
     description: Internal. The action plugin sets it when O(timeout) is over.
     type: bool
@@ -109,7 +131,7 @@ EXAMPLES = r"""
 RETURN = r"""
 left:
   description: The agents that are not drained, each with the names of its tasks.
-  returned: success
+  returned: when O(state=drained)
   type: dict
 unknown:
   description: Agents that the leading master does not know. Mesos was not asked to change them.
@@ -117,12 +139,6 @@ unknown:
   type: list
   elements: str
   version_added: 0.3.0
-open:
-  description: The agents that still get new tasks.
-  returned: when O(state=checked)
-  type: list
-  elements: str
-  version_added: 1.3.0
 held:
   description: The jobs whose SLA policy protected a task on the agents in the last step.
   returned: when O(state=drained)
@@ -136,7 +152,7 @@ overridden:
   elements: str
   version_added: 1.0.0
 waited:
-  description: Seconds until the agents were drained.
+  description: Seconds until the agents were drained, without O(wait).
   returned: when O(state=drained), except in check mode
   type: float
 """
@@ -144,9 +160,9 @@ waited:
 import http.client
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.aurora.cluster.plugins.module_utils._agents import maintenance, sla
+from ansible_collections.aurora.cluster.plugins.module_utils._agents import maintenance, moved_tasks, sla
+from ansible_collections.aurora.cluster.plugins.module_utils._agents.maintenance_options import OPTIONS
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
-from ansible_collections.aurora.cluster.plugins.module_utils._leader import MEMBER
 
 
 def drain(mesos: maintenance.Mesos, aurora: maintenance.Aurora, state: dict, wanted: dict, only_tell: bool) -> dict:
@@ -165,6 +181,16 @@ def drain(mesos: maintenance.Mesos, aurora: maintenance.Aurora, state: dict, wan
     return {"changed": unfinished or overriding, "left": left, "held": sla.list_jobs(held)}
 
 
+def check(aurora: maintenance.Aurora, state: dict, wanted: dict) -> dict:
+    names = wanted["agents"]
+    still_open = maintenance.check_batch(state, names, wanted["overload"], wanted["in_turn"])
+    busy = [name for name, agent in maintenance.registered(state, names).items() if not maintenance.drained(agent)]
+    tasks = moved_tasks.list_tasks(aurora, busy + maintenance.returning(state, names))
+    failing = moved_tasks.list_failing(aurora) if tasks else []
+    connected = maintenance.list_connected(state, names) if tasks else []
+    return {"open": still_open, "tasks": tasks, "failing": failing, "connected": connected}
+
+
 def change(module: AnsibleModule) -> dict:
     wanted, only_tell = module.params, module.check_mode
     mesos, aurora = maintenance.Mesos(wanted["masters"]), maintenance.Aurora(wanted["schedulers"])
@@ -174,35 +200,21 @@ def change(module: AnsibleModule) -> dict:
     if wanted["state"] == "drained":
         return {"unknown": unknown, **drain(mesos, aurora, state, wanted, only_tell)}
     if wanted["state"] == "checked":
-        still_open = maintenance.check_batch(state, wanted["agents"], wanted["overload"])
-        return {"unknown": unknown, "changed": False, "left": {}, "open": still_open}
-    if wanted["state"] in ("closed", "open"):
-        changed = maintenance.set_closed(mesos, state, wanted["agents"], wanted["state"] == "closed", only_tell)
-        return {"unknown": unknown, "changed": changed, "left": {}}
+        return {"changed": False, **check(aurora, state, wanted)}
+    if wanted["state"] == "settled":
+        return {"problems": moved_tasks.Watch(aurora, wanted["moved"], state["slaves"], wanted["timeout"]).wait()}
+    if wanted["state"] == "open":
+        return {"changed": maintenance.set_closed(mesos, state, wanted["agents"], False, only_tell)}
+    if wanted["state"] == "closed":
+        changed = maintenance.set_closed(mesos, state, wanted["agents"], True, only_tell)
+        return {"changed": changed, "tasks": moved_tasks.list_tasks(aurora, wanted["agents"])}
     step = {"active": maintenance.reopen, "gone": maintenance.forget}[wanted["state"]]
     return {"unknown": unknown, "changed": step(mesos, aurora, state, wanted["agents"], only_tell), "left": {}}
 
 
 @reported
 def main() -> None:
-    module = AnsibleModule(
-        argument_spec={
-            "state": {
-                "type": "str",
-                "choices": ["drained", "active", "gone", "checked", "closed", "open"],
-                "required": True,
-            },
-            "agents": {"type": "list", "elements": "str", "required": True},
-            "masters": {"type": "list", "elements": "dict", "required": True, "options": MEMBER},
-            "schedulers": {"type": "list", "elements": "dict", "default": [], "options": MEMBER},
-            "timeout": {"type": "int", "default": 600},
-            "overload": {"type": "bool", "default": False},
-            "strict_sla": {"type": "bool", "default": False},
-            "in_turn": {"type": "dict"},
-            "overdue": {"type": "bool", "default": False},
-        },
-        supports_check_mode=True,
-    )
+    module = AnsibleModule(argument_spec=OPTIONS, supports_check_mode=True)
     try:
         module.exit_json(**change(module))
     except maintenance.Refused as error:

@@ -8,9 +8,9 @@ DOCUMENTATION = r"""
 module: pinned_jobs_info
 author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.2.0
-short_description: (internal) Warn of jobs that a drain stops, or moves away from their files
+short_description: (internal) Find the jobs that a drain stops, repeats, or moves away from their files
 description:
-  - Asks the leading scheduler and master. If they do not answer, the module warns and does not fail.
+  - Asks the leading scheduler and master. The module does not fail if they do not answer.
 options:
   agents:
     description: The names under which the agents are registered.
@@ -49,31 +49,51 @@ notes:
   returned: success
   type: list
   elements: str
+refusals:
+  description: The reasons why the agents must not be drained.
+  returned: success
+  type: list
+  elements: str
+  version_added: 3.0.0
 """
 
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.aurora.cluster.plugins.module_utils._agents import job_data, maintenance, reconciliation
+from ansible_collections.aurora.cluster.plugins.module_utils._agents import (
+    job_data,
+    maintenance,
+    moved_tasks,
+    reconciliation,
+)
 from ansible_collections.aurora.cluster.plugins.module_utils._agents.last_instance import ERRORS
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
-from ansible_collections.aurora.cluster.plugins.module_utils._leader import Leader
 
 
-def list_notes(params: dict[str, Any]) -> list[str]:
+def judge_drain(params: dict[str, Any]) -> tuple[list[str], list[str]]:
+    """Return the warnings and the refusals."""
     members, names = params["members"], params["agents"]
-    query = {"slaveHosts": names, "statuses": reconciliation.ACTIVE}
-    leader = Leader(members["aurora_scheduler"], 0)
-    crons = [job for job in leader.call("getJobs").get("configs", []) if job.get("cronSchedule")]
-    tasks = leader.call("getTasksWithoutConfigs", query=query).get("tasks", [])
+    aurora = maintenance.Aurora(members["aurora_scheduler"])
+    jobs = aurora.ask("getJobs").get("configs", [])
+    crons = [job for job in jobs if job.get("cronSchedule")]
+    tasks = aurora.list_tasks(slaveHosts=names, statuses=reconciliation.ACTIVE) if names else []
     agents = maintenance.Mesos(members["mesos_master"]).state()["slaves"] if tasks or crons else []
-    looks = {look["__agent"]["agent"]: look for look in params["looks"]}
-    notes = []
+    notes, refusals = [], []
     for name in names:
         leaving = names if params["together"] else [name]
         notes += job_data.describe_crons(name, leaving, crons, agents)
-        notes += job_data.describe_drain(name, leaving, tasks, agents, looks.get(name))
-    return notes
+        notes += job_data.describe_pinned(name, leaving, tasks, agents)
+    for look in params["looks"]:
+        warnings, reasons = job_data.judge_files(look, tasks, jobs, agents)
+        notes += warnings
+        refusals += reasons
+    moving = [moved_tasks.summarize(task) for task in tasks if task["status"] in moved_tasks.MOVING]
+    if unfinished := [task for task in moving if not task["service"]]:
+        notes.append(
+            "These one-off and cron tasks start over, unless they finish while the drain waits (mesos_slave_drain_wait): "
+            f"{moved_tasks.describe_ages(unfinished)}."
+        )
+    return notes, refusals
 
 
 @reported
@@ -88,12 +108,14 @@ def main() -> None:
         supports_check_mode=True,
     )
     try:
-        notes = list_notes(module.params)
+        notes, refusals = judge_drain(module.params)
     except ERRORS as error:
-        notes = [f"Cannot tell which jobs are pinned to the agents, or leave files behind. {error}"]
+        notes, refusals = [f"Cannot tell which jobs are pinned to the agents, or leave files behind. {error}"], []
+        if any(map(job_data.list_guarded, module.params["looks"])):
+            notes, refusals = [], [f"{notes[0].rstrip('.')}. Find the reason with aurora.cluster.status."]
     for note in notes:
         module.warn(note)
-    module.exit_json(changed=False, notes=notes)
+    module.exit_json(changed=False, notes=notes, refusals=refusals)
 
 
 if __name__ == "__main__":

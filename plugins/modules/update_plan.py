@@ -18,9 +18,15 @@ options:
       - V(list) reads a machine's options, refreshes its package lists, and lists its updates.
       - V(plan) queries the cluster, and plans the turns of all machines.
       - V(next) decides after the installation whether the machine reboots. It fails if a program blocks the reboot.
+      - V(wait) waits until all tasks run, apart from the tasks that a drain has found failing, or has reported.
     type: str
-    choices: [start, list, plan, next]
+    choices: [start, list, plan, next, wait]
     required: true
+  ignored:
+    description: Further tasks that V(wait) ignores, as M(aurora.cluster.aurora_reconciliation) names them.
+    type: list
+    elements: str
+    default: []
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes
   - aurora.cluster.attributes

@@ -114,12 +114,9 @@
       when: __back | length > 0
 
     - name: Wait until all tasks are running again
-      aurora.cluster.aurora_reconciliation:
-        schedulers: "{{ groups['aurora_scheduler'] | aurora.cluster.members(hostvars, 'aurora_scheduler') }}"
-        masters: "{{ groups['mesos_master'] | aurora.cluster.members(hostvars, 'mesos_master') }}"
+      aurora.cluster.update_plan:
+        step: wait
         ignored: "{{ __ignored }}"
-      register: __got_tasks
-      failed_when: __got_tasks.failed | default(false) or __got_tasks.waiting | length > 0
       run_once: true
       when: __aurora_cluster_tasks is not skipped
 

@@ -11,5 +11,7 @@
     name: aurora.cluster.mesos_slave
     tasks_from: drain
   vars:
+    __mesos_slave_planned: true
+    __mesos_slave_rolling: true
     mesos_slave_drain_agents: "{{ __leaving | aurora.cluster.agent_names(hostvars) }}"
     mesos_slave_drain_overload: "{{ __leaving | map('extract', __rows, 'overload') is all }}"

@@ -10,6 +10,7 @@ from typing import Any
 from ansible_collections.aurora.cluster.plugins.module_utils._agents.capacity import open_to_tasks
 
 Fields = dict[str, Any]
+JOB = "{role}/{environment}/{name}"
 
 
 def read_attribute(agent: Fields, name: str) -> set[str]:
@@ -37,35 +38,57 @@ def is_pinned(config: Fields, agents: list[Fields], leaving: Collection[str]) ->
     return allowed <= {*leaving}
 
 
-def describe_drain(
-    name: str, leaving: Collection[str], tasks: list[Fields], agents: list[Fields], look: Fields | None
-) -> list[str]:
-    """Return the warnings for one agent. look is its result of job_directories_info, which lacks `used` if the agent did not answer."""
-    pinned, moving = set(), dict[str, list[str]]()
+def list_allowed(config: Fields, agents: list[Fields]) -> set[str]:
+    return {agent["hostname"] for agent in agents if meets_constraints(agent, config)}
+
+
+def describe_pinned(name: str, leaving: Collection[str], tasks: list[Fields], agents: list[Fields]) -> list[str]:
+    """Return the warning for the jobs that wait for an agent."""
+    configs = [task["assignedTask"]["task"] for task in tasks if task["assignedTask"].get("slaveHost") == name]
+    pinned = {JOB.format_map(config["job"]) for config in configs if is_pinned(config, agents, leaving)}
+    listed = ", ".join(sorted(pinned))
+    return [f"These jobs are pinned to {name}. They stop, and wait until it returns: {listed}."] if pinned else []
+
+
+def judge_files(
+    look: Fields, tasks: list[Fields], jobs: list[Fields], agents: list[Fields]
+) -> tuple[list[str], list[str]]:
+    """Return the warnings and the refusals for the files on one agent.
+
+    look: its result of job_directories_info, which lacks `used` if the agent did not answer. jobs: all jobs, also those with a schedule.
+    """
+    name, moving = look["__agent"]["agent"], dict[str, list[str]]()
+    configs = [job["taskConfig"] for job in jobs]
     for assigned in (task["assignedTask"] for task in tasks if task["assignedTask"].get("slaveHost") == name):
         config = assigned["task"]
-        job = "{role}/{environment}/{name}".format_map(config["job"])
-        if is_pinned(config, agents, leaving):
-            pinned.add(job)
+        configs.append(config)
         # A job may be allowed on two agents that are both drained. Its task then moves to the first that returns.
-        if any(meets_constraints(agent, config) for agent in agents if agent["hostname"] != name):
-            moving.setdefault(config["job"]["role"], []).append(f"{job}/{assigned.get('instanceId', 0)}")
-    found = []
-    if pinned:
-        found.append(
-            f"These jobs are pinned to {name}. They stop, and wait until it returns: {', '.join(sorted(pinned))}."
-        )
-    if look is None:
-        return found
+        if list_allowed(config, agents) - {name}:
+            instance = f"{JOB.format_map(config['job'])}/{assigned.get('instanceId', 0)}"
+            moving.setdefault(config["job"]["role"], []).append(instance)
     host = next((agent.get("attributes", {}).get("host", name) for agent in agents if agent["hostname"] == name), name)
+    warnings, refusals = [], []
     for path, role in look["__agent"]["directories"].items():
-        if role in moving and path in look.get("used", [path]):
-            files = "The files" if "used" in look else f"Cannot look at {name}. Any files"
-            found.append(
-                f"{files} in {name}:{path} stay behind when these tasks move: {', '.join(sorted(moving[role]))}. "
-                f'If a job uses the files, pin it with constraints={{"host": "{host}"}}.'
-            )
-    return found
+        if role not in moving or path not in look.get("used", [path]):
+            continue
+        files = "The files" if "used" in look else f"Cannot look at {name}. Any files"
+        words = (
+            f"{files} in {name}:{path} stay behind when these tasks move: {', '.join(sorted(moving[role]))}. "
+            f'If a job uses the files, pin it with constraints={{"host": "{host}"}}.'
+        )
+        # The files probably belong to a job of the role that is pinned here.
+        has_owner = any(config["job"]["role"] == role and list_allowed(config, agents) == {name} for config in configs)
+        if path in list_guarded(look) and not has_owner:
+            refusals.append(f"{words} Otherwise, set files_may_stay: true in aurora_cluster_job_roles.{role}.")
+        else:
+            warnings.append(words)
+    return warnings, refusals
+
+
+def list_guarded(look: Fields) -> list[str]:
+    """Return the local directories of an agent that have files, unless the inventory lets these files stay behind."""
+    agent = look["__agent"]
+    return [path for path in look.get("local", []) if agent["directories"][path] not in agent["files_may_stay"]]
 
 
 def describe_crons(name: str, leaving: Collection[str], crons: list[Fields], agents: list[Fields]) -> list[str]:
@@ -74,6 +97,6 @@ def describe_crons(name: str, leaving: Collection[str], crons: list[Fields], age
     for job in crons:
         allowed = any(meets_constraints(agent, job["taskConfig"]) for agent in agents if agent["hostname"] == name)
         if allowed and is_pinned(job["taskConfig"], agents, leaving):
-            pinned.append("{role}/{environment}/{name}".format_map(job["key"]))
+            pinned.append(JOB.format_map(job["key"]))
     listed = ", ".join(sorted(pinned))
     return [f"These cron jobs are pinned to {name}. Their runs wait until it returns: {listed}."] if pinned else []

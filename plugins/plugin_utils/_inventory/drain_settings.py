@@ -11,13 +11,13 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoint
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
 
 # If the agents of one drain have different values, the most careful value counts.
-CAREFUL: dict[str, Callable[[list[Any]], Any]] = {"timeout": max, "strict_sla": any, "overload": all}
+CAREFUL: dict[str, Callable[[list[Any]], Any]] = {"timeout": max, "wait": max, "strict_sla": any, "overload": all}
 
 
 def choose_settings(
     own: Mapping[str, Any], host: str, agents: list[str], machines: list[str], hostvars: Any
 ) -> dict[str, Any]:
-    """Return the values of mesos_slave_drain_timeout, _strict_sla and _overload for a drain of `agents`, by the last part of their names.
+    """Return the values of mesos_slave_drain_timeout, _wait, _strict_sla and _overload for a drain of `agents`, by the last part of their names.
 
     own: the values that the task sees on `host`. machines: the group mesos_slave.
     """

@@ -111,7 +111,7 @@
 - variables: [zookeeper_tick_time, zookeeper_init_limit, zookeeper_sync_limit, mesos_slave_ready_timeout, "*_health_timeout"]
   value: "0*[1-9]\\d*"
   is: a positive integer
-- variables: [mesos_slave_drain_timeout]
+- variables: [mesos_slave_drain_timeout, mesos_slave_drain_wait]
   value: "\\d+"
   is: a number of seconds
 # The controller takes up to 10 seconds to come in, and something has to be left for a slow one.

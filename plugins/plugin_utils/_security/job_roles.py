@@ -55,6 +55,7 @@ class AgentDirectories(TypedDict):
     machine: str
     agent: str  # its name in Mesos
     directories: dict[str, str]  # path -> role
+    files_may_stay: list[str]  # the roles whose tasks may move away from their files
 
 
 def list_agent_directories(
@@ -76,7 +77,10 @@ def list_agent_directories(
         return []
     named = zip(machines, agent_names(machines, hostvars), strict=False)
     chosen = [(machine, agent) for machine, agent in named if agents is None or agent in agents]
-    return [{"machine": machine, "agent": agent, "directories": paths} for machine, agent in chosen]
+    free = [name for name, role in roles.items() if role["files_may_stay"]]
+    return [
+        {"machine": machine, "agent": agent, "directories": paths, "files_may_stay": free} for machine, agent in chosen
+    ]
 
 
 def describe_for_agent(roles: Roles, logins: Mapping[str, str], secured: bool, machine: str = "") -> dict[str, Any]:

@@ -1,5 +1,5 @@
 ---
-# Names the jobs that wait for mesos_slave_drain_agents, and the tasks that leave files on these agents.
+# Names the jobs that wait for mesos_slave_drain_agents, the tasks that start over, and the tasks that leave files on these agents.
 - name: Find the directories of job roles that have files
   aurora.cluster.job_directories_info:
     paths: "{{ __agent.directories | list }}"
@@ -20,5 +20,6 @@
     looks: "{{ __mesos_slave_directory_looks.results | default([]) }}"
     members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
     together: "{{ __mesos_slave_together | default(false) }}"
+  register: __mesos_slave_job_data
   when: groups['aurora_scheduler'] | default([]) | length > 0
   run_once: true

@@ -6,6 +6,7 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
+from ansible import constants
 from ansible_collections.aurora.cluster.plugins.action import agent_maintenance
 
 NOBODY = {"failed": True, "msg": "No Aurora scheduler accepted drainHosts", "absent": True}
@@ -14,8 +15,9 @@ HELD = {**GOES_ON, "held": ["web on a"]}
 
 
 @pytest.fixture
-def drain(monkeypatch: pytest.MonkeyPatch):
+def drain(monkeypatch: pytest.MonkeyPatch, tmp_path):
     """Run the action, whose module answers so, one after another; the last answer for good."""
+    monkeypatch.setattr(constants, "DEFAULT_LOCAL_TMP", str(tmp_path))
     now = iter(range(0, 100000, 10))
     monkeypatch.setattr(agent_maintenance.time, "monotonic", lambda: next(now))
     monkeypatch.setattr(agent_maintenance.time, "sleep", lambda _seconds: None)
@@ -24,9 +26,11 @@ def drain(monkeypatch: pytest.MonkeyPatch):
     def run(*answers: dict) -> dict:
         left = list(answers)
         action = object.__new__(agent_maintenance.ActionModule)
-        action._task = SimpleNamespace(args={"state": "drained"}, check_mode=False)
+        action._task = SimpleNamespace(args={"state": "drained", "agents": ["a"], "masters": []}, check_mode=False)
 
         def execute(module_args: dict, **_more: object) -> dict:
+            if module_args["state"] == "checked":
+                return {"open": ["a"], "tasks": [], "failing": [], "connected": []}
             if left[0] is HELD and not module_args["overdue"]:  # a policy that is never met
                 return dict(HELD)
             return dict(left.pop(0) if len(left) > 1 else left[0])

@@ -4,7 +4,9 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.aurora.cluster.plugins.module_utils import _leader
 from ansible_collections.aurora.cluster.plugins.module_utils._agents import maintenance, sla
+from ansible_collections.aurora.cluster.plugins.module_utils._aurora_api import wire
 from ansible_collections.aurora.cluster.plugins.modules import agent_maintenance
 
 
@@ -91,12 +93,12 @@ def answers(monkeypatch, *said):
         status, body = left.pop(0)
         asked.append((host, path))
         if path == "/api" and status == 200:
-            call = maintenance.wire.unpack(post, maintenance.wire.JSON)
+            call = wire.unpack(post, wire.JSON)
             assert call.values == {"hosts": {"hostNames": ["a"]}}
-            body = maintenance.wire.pack(call._replace(kind=2, values={"success": body}), maintenance.wire.JSON)
+            body = wire.pack(call._replace(kind=2, values={"success": body}), wire.JSON)
         return status, body
 
-    monkeypatch.setattr(maintenance, "fetch", fetch)
+    monkeypatch.setattr(_leader, "fetch", fetch)
     return asked
 
 
@@ -116,15 +118,15 @@ def test_a_refusal_is_told_in_the_schedulers_words(monkeypatch):
     answers(monkeypatch, (307, b""), (200, refusal))
     with pytest.raises(
         maintenance.Refused,
-        match="one:8081: the scheduler is not the leader; two:8081: Subject look lacks permission",
+        match="one:8081 is not the leader; two: Subject look lacks permission",
     ):
         maintenance.Aurora(SCHEDULERS).call("drainHosts", ["a"])
 
 
 def test_an_exception_of_the_scheduler_keeps_its_message(monkeypatch):
     reply = b'[1,"drainHosts",3,0,{"1":{"str":"Internal error processing drainHosts"},"2":{"i32":6}}]'
-    monkeypatch.setattr(maintenance, "fetch", lambda *_call, post: (200, reply))
-    with pytest.raises(maintenance.Refused, match="one:8081: Internal error processing drainHosts"):
+    monkeypatch.setattr(_leader, "fetch", lambda *_call, post: (200, reply))
+    with pytest.raises(maintenance.Refused, match="one: Internal error processing drainHosts"):
         maintenance.Aurora(SCHEDULERS).call("drainHosts", ["a"])
 
 
@@ -229,3 +231,22 @@ def test_two_refusals_for_a_returning_agent_are_no_errors():
     assert maintenance.reopen(Refusing("Agent removed while processing the call"), Calls({}), RECOVERED, ["a"], False)
     with pytest.raises(ValueError, match="DRAINING"):
         maintenance.reopen(Refusing("Agent is still in the DRAINING state"), Calls({}), RECOVERED, ["a"], False)
+
+
+def test_a_scheduler_that_hangs_does_not_hide_the_leader(monkeypatch):
+    def ask(host, *_call):
+        asked.append(host)
+        if host == "one":
+            raise OSError("timed out")
+        return {"tasks": ["web"]}
+
+    asked, aurora = [], maintenance.Aurora(SCHEDULERS)
+    monkeypatch.setattr(_leader, "ask", ask)
+    assert (aurora.list_tasks(), aurora.list_tasks(), asked) == (["web"], ["web"], ["one", "two", "two"])
+
+
+def test_a_closed_agent_is_asked_whether_it_is_connected(monkeypatch):
+    monkeypatch.setattr(maintenance, "ask", lambda _daemon, host, _ports: {"healthy": host == "closed"})
+    closed = [agent(name, name, active=False, deactivated=True, port=5051) for name in ("closed", "dead")]
+    agents = state(agent("open", "S0"), agent("silent", "S1", active=False), *closed)
+    assert maintenance.list_connected(agents, ["open", "silent", "closed", "dead"]) == ["closed", "open"]

@@ -29,8 +29,14 @@ def check(agent=None, **variables):
 
 def test_the_reader_completes_a_role():
     roles = read({ROLES: {"shop": SHOP, "blog": {"uid": 2002}}}, ROLES)
-    assert roles["shop"] == {**SHOP, "uid": 2001, "logins": ["ann"], "secrets": {"key": "\udcff\n"}}
-    assert roles["blog"] == {"uid": 2002, "logins": [], "secrets": {}, "directories": []}
+    assert roles["shop"] == {
+        **SHOP,
+        "uid": 2001,
+        "files_may_stay": False,
+        "logins": ["ann"],
+        "secrets": {"key": "\udcff\n"},
+    }
+    assert roles["blog"] == {"uid": 2002, "logins": [], "secrets": {}, "directories": [], "files_may_stay": False}
     assert (read({}, ROLES), check()) == ({}, ([], []))
 
 
