@@ -157,6 +157,25 @@ def test_a_page_with_tls_links_to_aurora_with_tls(cluster):
     assert links == ["https://aurora1:8443/scheduler", "https://aurora2:8443/scheduler", "http://other:8080/"]
 
 
+def test_a_sandbox_viewer_that_the_agent_refuses_links_to_the_observer(cluster):
+    def answer_only_for_the_master(route):
+        if cluster.master_address not in route.request.url.partition("?")[0]:
+            return route.abort()
+        return route.fulfill(response=route.fetch(url=route.request.url.replace("https:", "http:")))
+
+    agent = cluster.get("/slaves")["slaves"][0]
+    with sync_playwright() as playwright:
+        page = playwright.chromium.launch(executable_path=shutil.which("chromium")).new_page()
+        page.set_default_timeout(120_000)
+        page.route("**", answer_only_for_the_master)
+        query = f"agent={agent['id']}&framework=f&executor=thermos-web-0"
+        page.goto(f"https://{cluster.master_address}/app/sandbox.html?{query}")
+        page.get_by_text("use the link to the observer above").wait_for()
+        link = page.get_by_role("link", name="observer").get_attribute("href")
+        page.unroute_all(behavior="ignoreErrors")
+    assert link == f"https://{agent['hostname']}:1338/task/web-0"
+
+
 def test_the_sandbox_viewer_contacts_registered_agents_only(cluster, browse):
     page = browse(f"http://{cluster.master_address}/app/sandbox.html?agent=127.0.0.1:1&framework=f&executor=e")
     assert "is not registered" in page.text["error"]

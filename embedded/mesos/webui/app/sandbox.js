@@ -5,9 +5,11 @@
 
 const TAIL = 20000;
 const TAILED = ["stdout", "stderr"];
-// A browser does not ask about the certificate or the login of a host from which a page only loads data.
-const REFUSED = location.protocol === "https:" ? ". Your browser may refuse the agent's certificate or login: open the sandbox from Aurora's page of the job" : "";
 const query = new URLSearchParams(location.search);
+const auroraTask = /^thermos-(.+)/.exec(query.get("executor"))?.[1];
+const INSTEAD = auroraTask ? "use the link to the observer above" : "read the files on the agent, below its work_dir";
+// A browser does not ask about the certificate or the login of a host from which a page only loads data.
+const REFUSED = location.protocol === "https:" ? ". Your browser may refuse the agent's certificate or login: " + INSTEAD : "";
 const root = "/frameworks/" + query.get("framework") + "/executors/" + query.get("executor") + "/runs/latest";
 const path = query.get("path") || root;
 let base = null;
@@ -17,6 +19,10 @@ async function findAgent() {
   if (!slaves.length) throw new Error("Agent " + query.get("agent") + " is not registered.");
   const [agent] = slaves;
   document.getElementById("where").textContent = "on " + agent.hostname;
+  if (auroraTask) {
+    const observer = location.protocol + "//" + agent.hostname + ":1338/task/" + encodeURIComponent(auroraTask);
+    document.getElementById("where").append(" · ", link(observer, "logs and files at Aurora's observer"));
+  }
   const failed = [];
   for (const address of addresses(agent)) {
     try {
