@@ -163,6 +163,34 @@ def test_cron_and_one_off_jobs_above_the_limit_run_again(lead):
         turn(scheduler, end="TASK_FINISHED")
 
 
+def test_small_job_keeps_its_history_beside_jobs_above_the_limit(lead):
+    former = lead(4)
+    call(former, "scheduleCronJob", description=describe_cron("night", 1))
+    for _run in range(10):
+        call(former, "startCronJob", job={**KEY, "name": "night"})
+        turn(former, end="TASK_FINISHED")
+    for letter in "abc":  # `job revert` needs the earlier records, for example that of a canary
+        update(former, describe("web", 1, size=10, letter=letter))
+        turn(former, 3)
+    call(former, "createJob", description=describe("big", 32))
+    turn(scheduler := lead())
+    assert len(scheduler.updates.find({}, earlier=True)) == 3
+    assert [len(scheduler.store.tasks.by_job[f"www-data/prod/{name}"]) for name in ("web", "night")] == [3, 5]
+
+
+def test_killed_service_comes_back_beside_jobs_above_the_limit(lead):
+    former, job = lead(2), describe("web", 2, size=10)
+    call(former, "createJob", description=job)
+    turn(former)
+    call(former, "createJob", description=describe("big", 32))
+    scheduler = lead()
+    call(scheduler, "killTasks", job=job["key"])
+    turn(scheduler)
+    refusal(scheduler, "createJob", description=describe("web", 3, size=10))
+    refusal(scheduler, "createJob", description=describe("web", 2, size=11))
+    call(scheduler, "createJob", description=job)
+
+
 def test_largest_history_is_pruned_and_last_results_stay(lead, zk):
     scheduler, cron = lead(), describe_cron("night", 4)
     call(scheduler, "createJob", description=describe("once", 10, service=False))

@@ -30,6 +30,7 @@ log = logging.getLogger("capacity")
 MB = 1000 * 1000
 VARIABLE, DEFAULT_MB = "AURORA_JOBS_LIMIT_MB", 32  # for ZooKeeper's heap of 256 MB
 WITH_HISTORY = 1.5  # times the limit of the jobs
+LEAST_HISTORY = 0.25  # likewise; jobs above the limit must not cost the others the records that `job revert` needs
 EVENTS = 1000  # bytes that a task usually has besides its configuration
 
 
@@ -95,9 +96,11 @@ class Capacity:
         return sum(self.measure_job(other, self.measure_instances(other), other in live) for other in paths)
 
     def is_return(self, config: Config, instances: Iterable[int]) -> bool:
-        """Return whether all these instances have this configuration, or had it before an update of the running job."""
+        """Return whether all these instances have this configuration, or had it in a task or before an update."""
         path = path_of(config["job"])
         known = self.list_configs(path)
+        for task in self.store.tasks.by_job.get(path, {}).values():  # as after `job killall`
+            known.append((task["assignedTask"]["task"], [task["assignedTask"]["instanceId"]]))
         if path in self.store.tasks.active_by_job:
             for update in self.scheduler.updates.find(config["job"], earlier=True):
                 known += [(former, numbers) for numbers, former in update["before"]]
@@ -149,8 +152,10 @@ class Capacity:
         before, self.unprunable = self.store.size, min(self.unprunable, self.store.size)
         if before <= max(most, self.unprunable + step):
             return
-        for table, name in self.list_history():
-            if self.store.size <= most - step:
+        history = self.list_history()
+        jobs = before - sum(self.store.sizes[self.store.path(table, name)] for table, name in history)
+        for table, name in history:
+            if self.store.size <= max(most - step, jobs + self.limit * LEAST_HISTORY):
                 break
             if table == "tasks":
                 self.scheduler.forget(self.store.tasks[name])
