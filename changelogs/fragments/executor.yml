@@ -5,6 +5,7 @@ breaking_changes:
     time, or if the executor stops a filter that still works on its input. A killed task stays KILLED.
     End a clean-up that may fail with ``|| true``, and raise ``finalization_wait`` for a slow upload or filter.
     ``echo key | tunnel &`` looks like a filter, so kill such a program at the end of its script.
+    So does an ``ephemeral`` logger such as ``tail -f fifo``; let it exit at the end of its input.
     Jobs that name the failed job in ``after`` do not start. With a ``max_task_failures`` other than 1, the scheduler runs
     the whole FAILED task again, so keep it at 1 if the work must not be repeated. ``docs/porting.md`` says how to find these jobs.
   - >-
