@@ -425,6 +425,16 @@ def test_only_a_whole_and_current_record_stands_for_pruned_shards(shards, world,
     assert run("job", "create", f"example/{TOTAL}", "a.aurora")[0] == (4 if flaw else 0)
 
 
+def test_an_overlapping_run_keeps_the_record_of_pruned_shards(shards, world):
+    shards.plan()
+    slow, shards.only = shards.kept, [LOAD]
+    shards.apply()
+    prune(world, 0, 1)
+    shards.kept, record = slow, dict(shards.records[LOAD])
+    assert {name: at[0] for name, at in shards.carry().items()} == {f"job {LOAD}": "done", f"job {TOTAL}": "done"}
+    assert (shards.records[LOAD], count_tasks(world)) == (record, 5)
+
+
 def test_a_pruned_failure_still_holds_the_next_step_back(shards, world):
     shards.only = [LOAD]
     world.fate = lambda task: "TASK_FINISHED" if task["assignedTask"]["instanceId"] else "TASK_FAILED"

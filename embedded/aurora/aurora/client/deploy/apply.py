@@ -134,7 +134,9 @@ class Carrier:
         """Take the result of a one-off job that somebody has started with the same settings since the plan, if there is one."""
         key, planned = step["key"], step["once"]
         record = self.store.read().get(key, {})
-        ids = [*map(id_of, self.fetch_tasks([key])[key])]  # last, so that no job can start and end before createJob
+        tasks = self.fetch_tasks([key])[key]  # last, so that no job can start and end before createJob
+        is_recorded = record.get("digest") == planned["digest"] and record["started"] != planned["started"]
+        ids = [] if is_recorded and tasks and runs.knows_more(record, tasks) else [*map(id_of, tasks)]
         for task in self.api.call("getTasksStatus", query={"taskIds": ids}).get("tasks", []) if ids else []:
             if not same.means(
                 executor_text(task["assignedTask"]["task"]), executor_text(step["description"]["taskConfig"])
@@ -142,7 +144,7 @@ class Carrier:
                 self.progress[name].setdefault("old", []).append(id_of(task))
         if {*ids} - {*self.progress[name].get("old", [])}:
             self.mark(name, GOING, "started by another run")
-        elif record.get("digest") == planned["digest"] and record["started"] != planned["started"]:
+        elif is_recorded:
             is_done = record["end"] == runs.FINISHED and record["instances"] >= step["description"]["instanceCount"]
             self.mark(name, DONE if is_done else FAILED, f"in another run, it {runs.describe(record)}")
         else:
