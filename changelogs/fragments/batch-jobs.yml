@@ -13,6 +13,9 @@ breaking_changes:
     Make both steps processes of one ``SequentialTask``, or start them from one script, as ``docs/batch.md`` shows.
   - >-
     The client refuses ``--skip-hooks`` for a job with hooks, which ran anyway. Leave the option out, or set ``enable_hooks=False`` in the job.
+  - >-
+    ``aurora_job`` counts every end of a service's task as a crash, as the client does, so that it notices a program that exits with 0 after its start.
+    If a service is meant to exit within a minute and start again, set ``wait: false``.
 bugfixes:
   - >-
     Two overlapping runs of ``jobs`` no longer run a one-off job twice. The later run takes the result of the earlier one, also with a team's login.
