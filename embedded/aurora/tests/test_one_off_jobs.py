@@ -397,6 +397,16 @@ def test_after_refuses_shards_that_were_killed_in_the_queue(shards, world, run):
     ok(run("job", "create", f"example/{TOTAL}", "a.aurora", "--allow-missing-results"))
 
 
+def test_a_cron_job_in_after_needs_no_result_of_each_shard(shards, world, run, tmp_path):
+    (tmp_path / "b.aurora").write_text(shards.texts["a.aurora"].replace("Job(", "Job(cron_schedule='0 0 29 2 *', ", 1))
+    ok(run("cron", "schedule", f"example/{LOAD}", "b.aurora"))
+    ok(run("cron", "start", f"example/{LOAD}"))
+    world.turns()
+    prune(world, 2)
+    assert count_tasks(world) == 5
+    ok(run("job", "create", f"example/{TOTAL}", "b.aurora"))
+
+
 def test_the_option_passes_no_failure(shards, world, run):
     world.fate = lambda _task: "TASK_FAILED"
     run("job", "create", "--wait-until=FINISHED", f"example/{LOAD}", "a.aurora")

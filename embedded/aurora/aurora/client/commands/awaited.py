@@ -65,7 +65,8 @@ def check_awaited(command: Command, job: Job) -> None:
         if any(map(is_service, tasks := runs.list_last_run(known))):
             continue
         awaited = load_job(command, name)
-        if "cron_schedule" in job and ("cron_schedule" in (awaited or ()) or command.find_cron(key)):
+        is_cron = "cron_schedule" in (awaited or ()) or bool(command.find_cron(key))
+        if is_cron and "cron_schedule" in job:
             raise Exit(
                 FAILED,
                 f"Nothing has been changed: `after` names the cron job {name}, but nothing would order the runs of two "
@@ -74,6 +75,6 @@ def check_awaited(command: Command, job: Job) -> None:
         if awaited and runs.proves_success(records.read_record(command.cluster, path), awaited, known):
             continue
         refuse_unfinished(command, job, name, tasks)
-        if not command.options.allow_missing_results:
+        if not (is_cron or command.options.allow_missing_results):
             refuse_missing(name, tasks, awaited)
         warn_about_version(command, name, tasks, awaited)
