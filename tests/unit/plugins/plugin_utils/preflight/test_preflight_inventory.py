@@ -21,6 +21,13 @@ def test_a_sound_inventory_has_no_problem(size):
     assert problems_of(*cluster(zookeeper=size, mesos_master=size, aurora_scheduler=size, mesos_slave=2)) == []
 
 
+@pytest.mark.parametrize(("limit", "count"), [(64, 0), ("64", 0), ("64MB", 1), (0, 1), (1.5, 1)])
+def test_the_limit_of_all_jobs_is_a_whole_number(limit, count):
+    hosts, groups = cluster(aurora_scheduler=1)
+    hosts[groups["aurora_scheduler"][0]]["aurora_scheduler_environment"] = {"AURORA_JOBS_LIMIT_MB": limit}
+    assert ["AURORA_JOBS_LIMIT_MB" in line for line in problems_of(hosts, groups)] == [True] * count
+
+
 def test_all_machines_may_be_one():
     hosts = {"one": {"ansible_host": "10.0.0.1"}}
     groups = {group: ["one"] for group in ("aurora_cluster", *preflight.COMPONENTS)}
