@@ -180,8 +180,8 @@ def test_the_exporter_reports_a_stopped_proxy_but_no_stopped_scheduler(scheduler
         exporter.read_samples(url)
 
 
-@pytest.mark.parametrize(("has_tls", "logins"), [("no", 0), ("yes", 2)])
-def test_targets_from_before_tls_get_no_login(scheduler, exporter, monkeypatch, has_tls, logins):
+@pytest.mark.parametrize(("has_tls", "logins", "samples"), [("no", 0, []), ("yes", 2, [("aurora_cron_jobs", {}, 0)])])
+def test_targets_from_before_tls_get_no_login(scheduler, exporter, monkeypatch, has_tls, logins, samples):
     monkeypatch.setenv("TARGETS_HAVE_TLS", has_tls)
-    assert exporter.read_samples(f"http://localhost:{scheduler.plain.server_port}/api") == []
+    assert exporter.read_samples(f"http://localhost:{scheduler.plain.server_port}/api") == samples
     assert scheduler.plain.logins == logins
