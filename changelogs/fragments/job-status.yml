@@ -6,6 +6,7 @@ minor_changes:
   - >-
     For a single job, ``aurora job status`` asks the observers for each instance's last health check, and shows since when it fails.
     With ``--write-json``, it asks only with ``--health``. Tasks that started before the upgrade show ``unknown``.
+    ``--brief`` says ``Task is healthy.`` only if the observer confirms it, so a script should read the column ``STATUS`` or the JSON.
 security_fixes:
   - >-
     The output of a failed health check was part of the task's status, which every login can read. Now only those who may read the task's logs
