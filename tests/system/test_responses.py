@@ -94,3 +94,22 @@ def test_a_user_who_tracks_the_same_counter_keeps_it(start, instance):
     ]
     balancer = start(backend_lines=lines)
     assert [send(balancer, 1) for _request in range(3)] == [{200}, {200}, {403}]
+    assert examine(balancer).responses == {}
+
+
+def test_a_user_who_tracks_the_same_counter_in_responses_keeps_it(start, instance):
+    lines = [
+        "stick-table type ip size 10 store gpc0",
+        "http-request deny if { src_get_gpc0 gt 1 }",
+        "http-response track-sc2 src if { status 401 }",
+        "http-response sc-inc-gpc0(2) if { status 401 }",
+    ]
+    balancer, instance.status = start(backend_lines=lines), 401
+    assert [send(balancer, 1) for _request in range(3)] == [{401}, {401}, {403}]
+
+
+def test_requests_that_a_users_rule_allows_are_counted_without_a_warning(start, instance):
+    lines = ["http-request allow if { src 127.0.0.0/8 }", "http-request deny"]
+    balancer, instance.status = start(global_lines=["zero-warning"], backend_lines=lines), 500
+    send(balancer, 10)
+    assert [symptom.kind for symptom in examine(balancer).symptoms] == ["requests"]

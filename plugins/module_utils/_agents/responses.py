@@ -48,7 +48,7 @@ def add_responses(
 ) -> None:
     """Add a balancer's responses to those of each route. table: its statistics in CSV."""
     backends = read_servers(table)
-    if STICK_TABLE not in backends:  # a balancer without HTTP routes, or with the settings of 2.0
+    if STICK_TABLE not in backends:  # no HTTP routes, a user's own track-sc2, or the settings of 2.0
         return
     for route in routes:
         if route["backend"] in backends and not route["listen"]:
