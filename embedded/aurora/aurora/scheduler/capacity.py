@@ -12,7 +12,7 @@ import logging
 import os
 import re
 from collections.abc import Iterable
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ..common.states import ACTIVE
 from .configs import Config, same
@@ -20,9 +20,6 @@ from .flags import FlagError
 from .store import weigh
 from .tasks import Refused, job_of, path_of
 from .updates import GOING
-
-if TYPE_CHECKING:
-    from .scheduler import Scheduler
 
 Task = dict[str, Any]
 
@@ -47,7 +44,7 @@ def measure_task(config: Config) -> int:
 
 
 class Capacity:
-    def __init__(self, scheduler: Scheduler) -> None:
+    def __init__(self, scheduler: Any) -> None:
         self.scheduler, self.store, self.limit = scheduler, scheduler.store, read_limit()
         self.unprunable = 0  # what the last pruning had to leave, if that was too much
 
