@@ -17,7 +17,7 @@ from test_observer import write_ours
 from test_scheduler import SERVICE, offer, report
 from test_security import write
 
-pytestmark = pytest.mark.beyond_core
+pytestmark = [pytest.mark.system, pytest.mark.beyond_core]
 
 # Links lead to port 1338, so each run needs addresses of its own.
 NETWORK = f"127.{os.getpid() % 250 + 1}.{os.getpid() // 250 % 250}"
