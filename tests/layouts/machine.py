@@ -167,7 +167,7 @@ def sudo(_name: str, *words: str) -> int:
     ).returncode
 
 
-def compile_once(path: str, source: bytes) -> types.CodeType:
+def compile_once(path: str, source: bytes, _module: str) -> types.CodeType:
     """Compile a file of a packed module that no machine has compiled yet."""
     kept = HERE / "cluster/compiled" / hashlib.sha256(source).hexdigest()
     try:
