@@ -11,7 +11,7 @@ from typing import Any
 from ansible.errors import AnsibleError
 
 from .endpoints import Groups, Hostvars, agent_names
-from .looks import find_look
+from .looks import find_look, find_look_at
 
 AGENT = "mesos_slave"
 
@@ -21,17 +21,12 @@ def name_id_file(settings: Mapping[str, Any]) -> str:
     return shlex.quote(f"{settings['work_dir']}/meta/slaves/latest")
 
 
-def _find_raw_look(hostvars: Any, machine: str, component: str) -> dict[str, Any]:
-    """Each plan asks about each agent, and Ansible would search all facts for templates."""
-    return find_look(hostvars.raw_get(machine) if hasattr(hostvars, "raw_get") else hostvars[machine], component)
-
-
 def _list_owners(hostvars: Hostvars, groups: Groups) -> dict[str, list[str]]:
     """Return name -> the machines whose agents may have it. A machine that was not inspected counts with the inventory's name."""
     owners: dict[str, list[str]] = {}
     agents = groups.get(AGENT, [])
     for machine, name in zip(agents, agent_names(agents, hostvars), strict=True):
-        seen = _find_raw_look(hostvars, machine, AGENT)
+        seen = find_look_at(hostvars, machine, AGENT)
         if not seen or seen.get("settings") is not None or seen.get("problems"):
             owners.setdefault(name.lower(), []).append(machine)
     return owners
@@ -53,7 +48,7 @@ def _find_renamed(machines: list[str], hostvars: Hostvars) -> dict[str, dict[str
     """Return machine -> look of each agent whose deployed name is not that of the inventory."""
     renamed = {}
     for machine in (machine for machine in machines if machine in hostvars):
-        seen = _find_raw_look(hostvars, machine, AGENT)
+        seen = find_look_at(hostvars, machine, AGENT)
         deployed = (seen.get("settings") or {}).get("hostname")
         if deployed and deployed != seen["wanted"].get("hostname"):
             renamed[machine] = seen
@@ -89,7 +84,7 @@ def find_taken_names(machines: list[str], hostvars: Hostvars) -> dict[str, str]:
     renamed, found = _find_renamed(machines, hostvars), {}
     holders = {seen["settings"]["hostname"]: machine for machine, seen in renamed.items() if seen.get("member")}
     for machine in machines if holders else ():
-        seen = _find_raw_look(hostvars, machine, AGENT)
+        seen = find_look_at(hostvars, machine, AGENT)
         name = seen["wanted"].get("hostname")
         if name in holders and (machine in renamed or not seen.get("settings")):
             found[machine] = (
