@@ -35,7 +35,7 @@
     - name: Read every machine's boot ID and PID namespace
       ansible.builtin.command:
         argv: &computer [sh, -c, cat /proc/sys/kernel/random/boot_id && readlink /proc/self/ns/pid]
-      register: __machine
+      register: __got_machine
       changed_when: false
       check_mode: false
 
@@ -55,9 +55,9 @@
     - name: Fail if a machine is the controller or is not managed over SSH
       ansible.builtin.fail:
         msg: >-
-          Nothing has been changed. {{ inventory_hostname }} {{ 'is the controller' if __machine.stdout == __got_controller.stdout
+          Nothing has been changed. {{ inventory_hostname }} {{ 'is the controller' if __got_machine.stdout == __got_controller.stdout
           else 'is not managed over SSH' }}. Run drills only on remote machines that are safe to disrupt.
-      when: __machine.stdout == __got_controller.stdout or ansible_connection | default('ssh') not in ['ssh', 'ansible.builtin.ssh']
+      when: __got_machine.stdout == __got_controller.stdout or ansible_connection | default('ssh') not in ['ssh', 'ansible.builtin.ssh']
 
 - name: Query every machine
   ansible.builtin.import_playbook: plays/gather_status.yml
