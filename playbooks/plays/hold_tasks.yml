@@ -40,7 +40,13 @@
             msg: >-
               The state was restored, but finished tasks could not be held back: {{ __held.msg }}.
               The agents are still stopped, and Mesos gives up their tasks after ten minutes. Run the command that aurora.cluster.status prints.
-              To let all tasks of the backup start, add -e restore_start_unfinished=true to it.
+              To go on even if this fails again, add -e restore_start_unfinished=true to it.
+          when: __held.msg is defined and __aurora_cluster_restore.must_hold
+          run_once: true
+
+        - name: Say that finished tasks may start again
+          aurora.cluster.show:
+            lines: ["Finished tasks may start again, because they could not be held back: {{ __held.msg }}"]
           when: __held.msg is defined
           run_once: true
 

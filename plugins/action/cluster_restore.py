@@ -76,16 +76,17 @@ class ActionModule(Action):
             notes += decision.notes
             work = {"watched": decision.watched, "finished_ids": decision.finished, "unwanted": decision.unwanted}
             work["records"] = known.records if "zookeeper" in components else {}
-        elif start:
-            work["watched"] = []
         elif start is not None and not work["watched"]:
             notes.append("restore_start_unfinished is only for a backup. A survivor's unfinished tasks start again.")
+        elif start:
+            work["unwanted"] = []
         return {
             "components": components,
             "running": running,
             "refusals": refusals,
             "notes": notes,
             "work": work,
+            "must_hold": bool(manifest) or not start,  # the way out if the scheduler cannot end the tasks
             "loss": restore.describe_loss(manifest, components, recovery),
             "options": {
                 "restore_from": source["survivor"] or source["path"],

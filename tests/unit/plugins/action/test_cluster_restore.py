@@ -52,8 +52,13 @@ def test_the_answer_is_among_the_options_that_resume_the_run():
     assert check(NEW, start=False)["options"]["restore_start_unfinished"] == "false"
 
 
-def test_the_operator_can_finish_without_holding_back():
-    assert check({}, start=True, earlier=WORK)["work"] == {**WORK, "watched": []}
+def test_a_resumed_run_that_starts_the_unfinished_tasks_still_holds_back_the_finished():
+    assert check({}, start=True, earlier={**WORK, "unwanted": ["u"]})["work"] == WORK
+
+
+@pytest.mark.parametrize(("manifest", "start", "must_hold"), [({}, True, False), ({}, None, True), (NEW, True, True)])
+def test_only_a_resumed_run_may_go_on_after_a_failed_hold(manifest, start, must_hold):
+    assert check(manifest, start=start, earlier=WORK)["must_hold"] is must_hold
 
 
 def test_a_survivor_holds_nothing_back():
