@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
-from ipaddress import ip_address
+from ipaddress import ip_address, ip_network
 from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain_variables
@@ -64,6 +64,9 @@ def check_sender(
     sources = [source for source in machine.get("source_addresses", []) if source != own]
     if not own or not sources or ip_address(own).is_loopback:
         return
+    assigned = machine.get("addresses")
+    if assigned and not any(ip_address(own) in ip_network(entry) for entry in assigned):
+        return  # another check names that
     # A machine that is already secured may work, for example by a rule of NAT.
     found = warnings if machine.get("deployed_with", {}).get("has_secrets") else problems
     found.add(
