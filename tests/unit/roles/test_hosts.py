@@ -263,7 +263,7 @@ def test_a_new_machine_is_made_known_to_those_that_limit_leaves_out(play, etc_ho
     }
     machines["gone"]["cluster_address"] = "10.0.0.3"
     _changed, said = play(site, machines, "--limit", "zk2")
-    assert "[zk2 -> zk1(198.51.100.1)]" in said
+    assert "changed: [zk2 -> zk1" in said
     assert "[zk2 -> gone" in said
     assert b"10.0.0.2\tzk2" in etc_hosts.read_bytes()
     assert " -> " not in play("hosts", machines, "--limit", "zk2")[1]
