@@ -76,7 +76,7 @@ options:
     default: false
     version_added: 3.0.0
   overload:
-    description: Whether to drain the agents even if the other agents lack the resources for all of their tasks. Some tasks then stay pending, and V(settled) only warns.
+    description: Whether to drain the agents even if the others lack the resources for all of their tasks. Some then stay pending, and V(settled) only warns.
     type: bool
     default: false
   strict_sla:

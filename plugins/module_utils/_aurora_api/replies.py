@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What a scheduler's reply means, for the modules, the exporter and the clients."""
+"""What a scheduler's reply means. The modules, the exporter and the clients ask here."""
 
 from __future__ import annotations
 

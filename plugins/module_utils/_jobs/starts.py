@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Whether a job has started, for the module aurora_job, the playbook jobs and the client's --wait-until. The client links this file.
+"""Whether a job has started. The module aurora_job, the playbook jobs and the client's --wait-until ask here. The client links this file.
 
-A program that dies after its start is RUNNING for a moment too, so that state alone proves nothing.
+A program that dies after its start is RUNNING for a moment too, so that state proves nothing.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ Task = dict[str, Any]
 class Verdict(NamedTuple):
     """The job has started if all lists are empty."""
 
-    waiting: list[Task]  # active tasks that have not proved themselves yet
+    waiting: list[Task]  # active tasks that have not run long enough yet
     failed: list[Task]  # the last tasks of instances that have ended without success
     looping: list[Task]  # the last crash of each waiting instance that keeps crashing
 
