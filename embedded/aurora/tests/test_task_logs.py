@@ -59,7 +59,7 @@ class Site:
     def place(self, host="one.invalid"):
         """Start the executor of one waiting task."""
         end_penalty(self.scheduler)
-        self.scheduler.place([offer(host, disk=16.0)])
+        self.scheduler.place([offer(host, disk=1.0)])
         (assigned,) = [task["assignedTask"] for task in self.scheduler.tasks("ASSIGNED")]
         name = assigned["taskId"]
         run = self.base / host / f"slaves/s/frameworks/f/executors/thermos-{name}/runs/r"
