@@ -30,7 +30,7 @@
     __pages: "{{ groups | aurora.cluster.interfaces(hostvars) }}"
     __page: "{{ __pages | select('match', 'Aurora') | first | split | last }}/www-data/prod/hello"
     __agent_port: "{{ (hostvars[__task.host] if __task.host in hostvars else {}).mesos_slave_port | default(5051) }}"
-    __output: "{{ __mesos.json.frameworks | map(attribute='executors') | flatten | selectattr('id', 'equalto', 'thermos-' ~ __task.id)
+    __output: "{{ __slave.json.frameworks | map(attribute='executors') | flatten | selectattr('id', 'equalto', 'thermos-' ~ __task.id)
       | map(attribute='directory') | first }}/sandbox/.logs/hello/0/stdout"
   tasks:
     - name: Check the controller's secrets
@@ -57,7 +57,7 @@
                 host: "{{ __task.host }}"
                 port: "{{ __agent_port }}"
                 path: /state
-              register: __mesos
+              register: __slave
 
             - name: Read the task output
               aurora.cluster.cluster_request:
