@@ -6,6 +6,7 @@
 
 - name: Run the preflight checks
   ansible.builtin.import_playbook: preflight.yml
+  vars: {_run_refuses_colocation: true}
 
 - name: Plan the changes
   ansible.builtin.import_playbook: plays/plan.yml

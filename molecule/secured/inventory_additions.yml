@@ -7,6 +7,7 @@ all:
     firewall_team_cidrs: [192.0.2.98] # the computer in tests/test_team.py
     firewall_public_ports: [31999]
     aurora_cluster_logins: {ann: 'ann "of" #shop', bob: bob-of-the-bank}
+    aurora_cluster_colocated_agents: true
     aurora_cluster_job_roles:
       shop: {uid: 2001, logins: [ann], secrets: {database: shop-database-4711}, directories: [/srv/shop]}
       bank: {uid: 2002, logins: [bob]}

@@ -41,6 +41,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.role_pla
     check_group,
     check_names,
     compare_check_modes,
+    describe_colocation,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.component_action import (
     ComponentAction,
@@ -138,7 +139,7 @@ class ActionModule(ComponentAction):
         variables = RoleVariables(role, task_vars, self._templar)
         errors = check_group(role, variables) or list_bad_values(role, task_vars, variables)
         errors += compare_check_modes(self._task.check_mode, variables)
-        for warning in list_unshared_settings(role, task_vars):
+        for warning in [*list_unshared_settings(role, task_vars), *describe_colocation(task_vars, variables)]:
             Display().warning(warning)
         if not errors and role in DAEMONS and role not in task_vars["group_names"]:
             Display().warning(

@@ -17,6 +17,7 @@ from scenario import Scenario
 ROLE, LOGIN, PASSWORD = "bank", "bob", "bob-of-the-bank"
 VARIABLES = {
     "aurora_cluster_logins": {LOGIN: PASSWORD},
+    "aurora_cluster_colocated_agents": True,
     "aurora_cluster_job_roles": {ROLE: {"uid": 2002, "logins": [LOGIN]}},
 }
 SERVICE, NIGHTLY, ONCE, LARGE = (f"example/{ROLE}/prod/{name}" for name in ("counter", "nightly", "once", "large"))

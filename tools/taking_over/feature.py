@@ -18,6 +18,7 @@ class Feature:
     since: ClassVar[str]  # a file that the releases with this feature have
     also_open: ClassVar[bool] = True  # whether the cluster without passwords has it too
     variables: ClassVar[dict[str, Any]] = {}
+    upgrade_variables: ClassVar[dict[str, Any]] = {}  # steps of docs/porting.md, which the earlier release would refuse
     groups: ClassVar[dict[str, list[str]]] = {}
 
     def __init__(self, operator: Operator) -> None:

@@ -213,6 +213,7 @@ class Team(Feature):
             "shop": {"uid": 2001, "logins": ["ann"], "secrets": {"database": secret}, "directories": ["/srv/shop"]}
         },
     }
+    upgrade_variables: ClassVar[dict[str, Any]] = {"aurora_cluster_colocated_agents": True}
 
     def switch_on(self) -> None:
         run_on(TOOLS, "useradd --create-home ann")

@@ -32,6 +32,7 @@ def variables(tmp_path_factory) -> dict[str, object]:
         "aurora_cluster_security": "tls",
         "aurora_cluster_secrets_directory": str(secrets),
         "aurora_cluster_logins": {MEMBER: f"password-of-{MEMBER}"},
+        "aurora_cluster_colocated_agents": True,
         "aurora_cluster_job_roles": {ROLE: {"uid": 2009, "logins": [MEMBER]}},
         "aurora_scheduler_users": {ADMIN: f"password-of-{ADMIN}, admin"},
         "aurora_scheduler_options": {"thrift_method_interceptor_modules": OWN_MODULE},

@@ -14,6 +14,11 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.agreemen
     check_spare_members,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.balancers import check_balancers
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.colocation import (
+    COLOCATED,
+    list_colocated,
+    needs_acceptance,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.directories import check_archives
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.foreign import (
     check_foreign_groups,
@@ -24,7 +29,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.inventor
     check_inventory,
     misspelt_groups,
 )
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.job_roles import check_job_roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.job_roles import ROLES, check_job_roles
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.names import check_left_out, check_named
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.options import list_unused_options
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.owners import find_owner_problems
@@ -52,7 +57,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_pr
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import warn
 
 
-def inventory_problems(hostvars, groups, chosen):
+def inventory_problems(hostvars, groups, chosen, refuses_colocation):
     """Return a line for each problem of the inventory; `chosen` are the hosts of the run, which --limit may have reduced."""
     known = load_roles()
     groups = plain_groups(groups)
@@ -91,6 +96,9 @@ def inventory_problems(hostvars, groups, chosen):
     check_imported(imported, hosts, hostvars, known, problems, warnings)
     check_role_variables(hosts, groups, known, problems)
     check_job_roles(hosts, groups, known.defaults, problems, warnings)
+    for host in list_colocated(groups):
+        if needs_acceptance(hosts[host].get(ROLES), hosts[host]):
+            (problems if refuses_colocation else warnings).add(COLOCATED, host)
     check_receivers(hosts, groups, problems)
     check_balancers(hosts, groups, get_loader(hostvars), problems, warnings)
     check_attributes(hosts, groups, warnings)

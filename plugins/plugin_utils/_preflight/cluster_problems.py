@@ -15,4 +15,5 @@ def cluster_problems(context, hostvars, groups):
     # An ansible-core that is too old may lack what the checks are made of.
     from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.checks import inventory_problems
 
-    return inventory_problems(hostvars, groups, context.get("ansible_play_hosts_all") or [*hostvars])
+    chosen = context.get("ansible_play_hosts_all") or [*hostvars]
+    return inventory_problems(hostvars, groups, chosen, bool(context.get("_run_refuses_colocation")))

@@ -13,7 +13,13 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import find_problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import load_roles
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.colocation import (
+    COLOCATED,
+    list_colocated,
+    needs_acceptance,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.imported import check_paths, find_imported
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.job_roles import ROLES
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.options import (
     check_option_name,
     find_meant,
@@ -47,4 +53,10 @@ def find_option_problems(hostvars: Any, groups: Mapping[str, list[str]], task_va
             meant = find_meant(name, known)
             if meant in options and (warning := check_option_name(name, known, meant)[1]):
                 warn(warning)
+        warnings = Problems(hosts)
+        for host in list_colocated(groups):
+            if needs_acceptance(hostvars.raw_get(host).get(ROLES), hostvars[host]):
+                warnings.add(COLOCATED, host)
+        for line in warnings.lines():
+            warn(line)
     return [*find_owner_problems(hostvars, groups), *problems.lines()]

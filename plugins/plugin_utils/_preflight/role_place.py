@@ -11,6 +11,12 @@ from typing import Any
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, DAEMONS, ENSEMBLES, SERVICES
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import TOP_GROUP, cluster_hosts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import explain_unnamed_level
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.colocation import (
+    COLOCATED,
+    list_colocated,
+    needs_acceptance,
+)
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.job_roles import ROLES
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.names import check_resolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 
@@ -49,6 +55,14 @@ def check_group(role: str, variables: Variables) -> list[str]:
     if members and role in ENSEMBLES:
         error += f"The group has {', '.join(members)}, and a second ensemble needs an inventory of its own. "
     return [f"{error}Add these lines to the inventory, or the same in YAML:{_show_group_lines(role, groups, outside)}"]
+
+
+def describe_colocation(task_vars: Variables, variables: Variables) -> list[str]:
+    """Return the warning for a layout that site refuses. task_vars are untemplated."""
+    host = task_vars["inventory_hostname"]
+    if host in list_colocated(task_vars["groups"]) and needs_acceptance(task_vars.get(ROLES), variables):
+        return [f"host {host}: {COLOCATED}"]
+    return []
 
 
 def compare_check_modes(keyword: bool, variables: Variables) -> list[str]:
