@@ -151,6 +151,12 @@ overridden:
   type: list
   elements: str
   version_added: 1.0.0
+services:
+  description: The moved tasks of the services that ran well before.
+  returned: when O(state=drained), except in check mode
+  type: list
+  elements: dict
+  version_added: 3.0.0
 waited:
   description: Seconds until the agents were drained, without O(wait).
   returned: when O(state=drained), except in check mode

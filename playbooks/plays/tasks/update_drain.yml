@@ -15,3 +15,10 @@
     __mesos_slave_rolling: true
     mesos_slave_drain_agents: "{{ __leaving | aurora.cluster.agent_names(hostvars) }}"
     mesos_slave_drain_overload: "{{ __leaving | map('extract', __rows, 'overload') is all }}"
+
+- name: Record the moved services, so that a second run does not take their failure for an older one
+  aurora.cluster.machine_updates:
+    state: draining
+    waiting: "{{ __ignored }}"
+    moved: "{{ __mesos_slave_drained.services }}"
+  when: inventory_hostname in __leaving and __mesos_slave_drained.services | length > 0

@@ -43,6 +43,7 @@ class Drain:
             warn_of_problems(self.find_problems(self.tasks))
         result = dict(self.answers[-1])
         result["changed"] = any(answer.get("changed") for answer in self.answers)
+        result["services"] = [task for task in self.tasks if is_required(task)]
         result["waited"] = sum(answer.get("waited", 0) for answer in self.answers)
         for key in ("unknown", "overridden", "warnings"):
             if entries := [entry for answer in self.answers for entry in answer.get(key, [])]:
@@ -137,7 +138,7 @@ class Drain:
         with open_record() as record:
             tasks = record.take_returned(self.agents)
         for task in tasks:
-            task["required"] = task["service"] and task["status"] == "RUNNING" and not task["failing"]
+            task["required"] = is_required(task)
         required, timeout = {task["name"] for task in tasks if task["required"]}, self.options["timeout"]
         if required:
             show_progress(f"Waiting up to {timeout} s until the moved services run")
@@ -153,6 +154,11 @@ class Drain:
             f"{describe_problems(problems)} Find the reason with `aurora job status`, or continue with -e mesos_slave_drain_overload=true."
         )
         return {"failed": True, "msg": message}
+
+
+def is_required(task: Task) -> bool:
+    """Return whether a moved task belongs to a service that ran well before its drain."""
+    return bool(task["service"] and task["status"] == "RUNNING" and not task.get("failing"))
 
 
 def name_job(instance: str) -> str:

@@ -250,6 +250,23 @@ def test_a_crash_that_the_run_has_caused_is_no_excuse_later(cluster):
     assert cluster.roll("b")["failed"]
 
 
+@pytest.mark.parametrize("mended", [False, True])
+def test_a_second_update_judges_the_service_that_stopped_the_first(cluster, mended, monkeypatch, tmp_path):
+    cluster.add("web", "a", lasts={"c": 4})
+    moved = cluster.act("drained", rolling=True)["services"]
+    cluster.act("active")
+    assert cluster.act("settled", timeout=100)["failed"]
+
+    (tmp_path / "drains.json").unlink()  # it lasts for one run
+    cluster.lasts["web"] = {} if mended else {"c": 4}
+    monkeypatch.setattr(update_plan, "agent_names", lambda hosts, _hostvars: hosts)
+    action = object.__new__(update_plan.ActionModule)
+    action.variables = {update_plan.CHOSEN: ["a"]}
+    action.hostvars = {"a": {"__aurora_cluster_waiting": {"begun": {"moved": moved}}}}
+    action.recall_moved_services()
+    assert cluster.roll(timeout=100).get("failed", False) is not mended
+
+
 def test_a_silent_scheduler_is_no_proof_that_a_service_runs(cluster):
     cluster.add("web", "a")
     cluster.leads_until = START + 8
