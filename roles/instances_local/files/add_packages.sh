@@ -18,7 +18,12 @@ printf '#!/bin/sh\nexit 101\n' >"$root/usr/sbin/policy-rc.d"
 chmod 755 "$root/usr/sbin/policy-rc.d"
 
 in_image() { chroot "$root" env --ignore-environment PATH=/usr/sbin:/usr/bin DEBIAN_FRONTEND=noninteractive "$@"; }
-in_image apt-get update --quiet
+# apt's own time limits do not end every hang.
+refresh() { in_image timeout --foreground --kill-after=10 600 apt-get update --quiet; }
+if ! refresh && ! refresh; then
+  echo "apt-get update in the image $image failed or took over 600 s, in two tries." >&2
+  exit 1
+fi
 if ! in_image apt-get install --quiet --yes --no-install-recommends -- "$@"; then
   echo "Cannot install instances_local_packages ($*). See apt's error above, and fix the variable." >&2
   exit 1
