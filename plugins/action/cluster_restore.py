@@ -23,7 +23,7 @@ OPTIONS = {
     "over_tasks": {"type": "bool"},
     "start_unfinished": {"type": "bool"},
 }
-NO_WORK: Values = {"watched": [], "finished_ids": [], "unwanted": [], "records": {}}
+NO_WORK: Values = {"watched": [], "finished_ids": [], "replaced_ids": [], "doubtful": [], "unwanted": [], "records": {}}
 OVER_TASKS = "To restore anyway, add -e restore_over_tasks=true: only tasks that are in the backup will keep running."
 
 
@@ -74,12 +74,13 @@ class ActionModule(Action):
             decision = self.decide_work(variables, components, known, start)
             refusals += decision.refusals
             notes += decision.notes
-            work = {"watched": decision.watched, "finished_ids": decision.finished, "unwanted": decision.unwanted}
+            work = {"watched": decision.watched, "finished_ids": decision.finished, "doubtful": decision.doubtful}
+            work |= {"replaced_ids": decision.replaced, "unwanted": []}
             work["records"] = known.records if "zookeeper" in components else {}
         elif start is not None and not work["watched"]:
             notes.append("restore_start_unfinished is only for a backup. A survivor's unfinished tasks start again.")
-        elif start:
-            work["unwanted"] = []
+        if start is not None:
+            work["unwanted"] = [] if start else work["doubtful"]
         return {
             "components": components,
             "running": running,

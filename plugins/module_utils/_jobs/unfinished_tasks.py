@@ -60,20 +60,22 @@ def list_unfinished(leader: Leader, since: int) -> list[Task]:
 
 
 def find_results(leader: Leader, ids: Collection[str]) -> dict[str, Any]:
-    """Return which of the tasks have finished, also in a successor, and the last runs of their jobs."""
-    tasks, finished = _fetch_tasks(leader), set[str]()
+    """Return which of the tasks have finished, also in a successor, which go on in one, and the last runs of their jobs."""
+    tasks, finished, replaced = _fetch_tasks(leader), set[str](), set[str]()
     jobs = {tasks[task_id]["job"] for task_id in ids if task_id in tasks}
     runs: dict[str, dict[str, Any]] = {job: {"started": 0, "finished": []} for job in jobs}
     for task in tasks.values():
         if task["status"] == "FINISHED":
             finished.update(_trace(task["id"], tasks))
+        if task["status"] in FINISHABLE:
+            replaced.update(_trace(task["ancestor"], tasks))
         if run := runs.get(task["job"]):
             run["newest"] = task["created"]
             run["started"] = run["started"] if task["ancestor"] else task["created"]
     for (job, instance), task in {(task["job"], task["instance"]): task for task in tasks.values()}.items():
         if job in runs and task["status"] == "FINISHED":
             runs[job]["finished"].append(instance)
-    return {"finished_ids": sorted(finished.intersection(ids)), "runs": runs}
+    return {"finished_ids": sorted(finished & {*ids}), "replaced_ids": sorted(replaced & {*ids}), "runs": runs}
 
 
 def _select_active(leader: Leader, ids: set[str]) -> list[Task]:

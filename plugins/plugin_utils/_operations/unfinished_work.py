@@ -28,12 +28,14 @@ class Knowledge:
 
     finished: set[str] = field(default_factory=set)
     running: set[str] = field(default_factory=set)
+    replaced: set[str] = field(default_factory=set)  # by a successor that runs
     records: Records = field(default_factory=dict)
 
     def add(self, answer: Mapping[str, Any]) -> None:
         """Take what an agent, a ZooKeeper server, a scheduler or an interrupted restore knows."""
         self.finished.update(answer.get("finished_ids", []))
         self.running.update(answer.get("running_ids", []))
+        self.replaced.update(answer.get("replaced_ids", []))
         self.records = choose_newest([self.records, answer.get("records", {})])
 
     def close_records(self, runs: Mapping[str, Any]) -> None:
@@ -54,11 +56,12 @@ class Knowledge:
 
 @dataclass
 class Decision:
-    """The first three lists have ids of tasks. The agents wait for the scheduler if any task is `watched`."""
+    """The first four lists have ids of tasks. The agents wait for the scheduler if any task is `watched`."""
 
     watched: list[str] = field(default_factory=list)
     finished: list[str] = field(default_factory=list)
-    unwanted: list[str] = field(default_factory=list)
+    replaced: list[str] = field(default_factory=list)
+    doubtful: list[str] = field(default_factory=list)  # restore_start_unfinished decides
     notes: list[str] = field(default_factory=list)
     refusals: list[str] = field(default_factory=list)
 
@@ -82,6 +85,9 @@ def decide(tasks: list[Task], known: Knowledge, start: bool | None, obstacle: st
         if task["id"] in known.running and task["id"] not in known.finished:
             if task["status"] in ("PENDING", "THROTTLED"):
                 repeated.append(task)
+        elif task["id"] in known.replaced and not known.has_finished(task):
+            decision.replaced.append(task["id"])
+            repeated.append(task)
         elif reason:
             exposed.setdefault(reason, []).append(task)
         elif known.has_finished(task):
@@ -109,5 +115,5 @@ def decide(tasks: list[Task], known: Knowledge, start: bool | None, obstacle: st
         fate = "start" if start else "are left out"
         decision.notes.append(f"These unfinished tasks of the backup {fate}: {name_tasks(others)}.")
     decision.finished = [task["id"] for task in finished]
-    decision.unwanted = [] if start else [task["id"] for task in others]
+    decision.doubtful = [task["id"] for task in others]
     return decision

@@ -10,7 +10,7 @@ TASK = {"id": "t", "job": "a/b/c", "instance": 0, "status": "RUNNING", "created"
 OLD = {"made": "noon", "files": {}, "jobs": [], "components": {"aurora_scheduler": {"kind": "java"}}}
 NEW = {**OLD, "unfinished_tasks": [TASK]}
 RECORDS = {"a/b/d": {"started": 1, "instances": 1, "end": "finished"}}
-WORK = {"watched": ["t"], "finished_ids": ["t"], "unwanted": [], "records": RECORDS}
+WORK = {"watched": ["t"], "finished_ids": ["t"], "replaced_ids": [], "doubtful": [], "unwanted": [], "records": RECORDS}
 GROUPS = {name: ["one"] for name in ("zookeeper", "mesos_master", "mesos_slave", "aurora_scheduler")}
 
 
@@ -54,6 +54,20 @@ def test_the_answer_is_among_the_options_that_resume_the_run():
 
 def test_a_resumed_run_that_starts_the_unfinished_tasks_still_holds_back_the_finished():
     assert check({}, start=True, earlier={**WORK, "unwanted": ["u"]})["work"] == WORK
+
+
+@pytest.mark.parametrize("manifest", [NEW, {}], ids=["backup", "survivor"])
+def test_a_resumed_run_obeys_a_changed_answer(manifest):
+    first = check(NEW, start=True)["work"]
+    assert (first["unwanted"], check(manifest, start=False, earlier=first)["work"]["unwanted"]) == ([], ["t"])
+
+
+@pytest.mark.parametrize("start", [None, False])
+def test_a_task_whose_successor_runs_is_never_left_out(start):
+    first = check(NEW, {"__got_results": {"replaced_ids": ["t"]}}, start=start)
+    for result in (first, check(NEW, start=start, earlier=first["work"])):
+        assert (result["refusals"], result["work"]["unwanted"]) == ([], [])
+        assert result["notes"] == ["These tasks began after the backup, and start over: a/b/c 0."]
 
 
 @pytest.mark.parametrize(("manifest", "start", "must_hold"), [({}, True, False), ({}, None, True), (NEW, True, True)])

@@ -53,7 +53,14 @@ def test_a_backup_lists_what_was_unfinished_while_it_was_taken():
 def test_a_successor_finishes_a_task_and_a_failure_does_not():
     leader = Leader(make_task("a", 0, "LOST"), make_task("a2", 0, "FINISHED", "a", 150), make_task("b", 1, "FAILED"))
     runs = {"data/prod/parts": {"started": 100, "newest": 150, "finished": [0]}}
-    assert unfinished_tasks.find_results(leader, ["a", "b", "pruned"]) == {"finished_ids": ["a"], "runs": runs}
+    results = unfinished_tasks.find_results(leader, ["a", "b", "pruned"])
+    assert results == {"finished_ids": ["a"], "replaced_ids": [], "runs": runs}
+
+
+def test_a_task_goes_on_in_a_successor_that_an_agent_has():
+    moved = [make_task("a", 0, "KILLED"), make_task("a2", 0, "LOST", "a"), make_task("a3", 0, "RUNNING", "a2")]
+    leader = Leader(*moved, make_task("b", 1, "LOST"), make_task("b2", 1, "PENDING", "b"), make_task("c", 2, "RUNNING"))
+    assert unfinished_tasks.find_results(leader, ["a", "b", "c"])["replaced_ids"] == ["a"]
 
 
 @pytest.mark.parametrize(("forces", "result"), [(True, "FINISHED"), (False, "KILLING")])

@@ -21,7 +21,7 @@ TASKS = make_tasks("RUNNING", "RUNNING", "PENDING", "PENDING")
 @pytest.mark.parametrize("start", [None, True, False])
 def test_finished_tasks_never_start_and_need_no_answer(start):
     decision = decide(TASKS, Knowledge(finished={"t0", "t2", "t3"}, running={"t0", "t1"}), start, "")
-    assert (decision.finished, decision.unwanted, decision.refusals) == (["t0", "t2", "t3"], [], [])
+    assert (decision.finished, decision.doubtful, decision.refusals) == (["t0", "t2", "t3"], [], [])
     assert decision.notes == [f"These tasks have finished since the backup, and do not start: {JOB} 0, 2, 3."]
     assert decision.watched == ["t0", "t1", "t2", "t3"]  # t1 may finish before the agents stop
 
@@ -31,9 +31,9 @@ def test_other_tasks_are_named_until_the_variable_decides():
     [refusal] = decide(TASKS, known, None, "").refusals
     assert f"that no agent runs: {JOB} 2, 3. " in refusal
     assert "-e restore_start_unfinished=true to start them" in refusal
-    for start, unwanted in ((True, []), (False, ["t2", "t3"])):
+    for start in (True, False):
         decision = decide(TASKS, known, start, "")
-        assert (decision.refusals, decision.unwanted) == ([], unwanted)
+        assert (decision.refusals, decision.doubtful) == ([], ["t2", "t3"])
 
 
 def test_a_task_that_began_after_the_backup_is_said_to_start_over():
