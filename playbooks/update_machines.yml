@@ -20,10 +20,16 @@
         _run_choices: "{{ groups['aurora_cluster'] }}"
 
     # A deadline that passes during the checks still means today.
-    - name: Check that the deadline has not passed
+    - name: Note the time
       aurora.cluster.update_plan:
         step: start
       register: __aurora_cluster_started
+      run_once: true
+
+    - name: Check that the deadline has not passed
+      ansible.builtin.fail:
+        msg: Nothing has been changed. {{ __aurora_cluster_started.passed | join(' ') }} Set a later time, or do not set the variable.
+      when: __aurora_cluster_started.passed | length > 0
       run_once: true
 
 - name: Find how the running cluster is secured

@@ -47,10 +47,10 @@ class ActionModule(Action):
 
     def start(self) -> Values:
         now = datetime.now().isoformat()
-        if passed := machine_updates.list_passed_deadlines(self.variables[CHOSEN], self.hostvars, now):
-            remedy = "Set a later time, or do not set the variable."
-            return {"failed": True, "msg": f"Nothing has been changed. {' '.join(passed)} {remedy}"}
-        return {"time": now}
+        return {
+            "time": now,
+            "passed": machine_updates.list_passed_deadlines(self.variables[CHOSEN], self.hostvars, now),
+        }
 
     def list_updates(self) -> Values:
         options = machine_updates.read_options(self.hostvars[self.host], self.variables[STARTED]["time"])

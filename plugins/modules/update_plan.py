@@ -14,7 +14,7 @@ description:
 options:
   step:
     description:
-      - V(start) notes the time, and fails if a deadline has just passed.
+      - V(start) notes the time, and lists the deadlines that have just passed.
       - V(list) reads a machine's options, refreshes its package lists, and lists its updates.
       - V(plan) queries the cluster, and plans the turns of all machines.
       - V(next) decides after the installation whether the machine reboots. It fails if a program blocks the reboot.
