@@ -94,7 +94,7 @@
   vars:
     __timeout: 300
     __members: "{{ groups | aurora.cluster.cluster_members(hostvars) }}"
-    __targets: "{{ hostvars | aurora.cluster._route_targets(groups, __aurora_cluster_state.healthy | default({})) }}"
+    __targets: "{{ hostvars | aurora.cluster._route_targets(groups, __aurora_cluster_routes.healthy | default({})) }}"
   tasks:
     - name: Lock the cluster
       ansible.builtin.include_tasks: plays/tasks/lock.yml

@@ -45,11 +45,18 @@
           register: __aurora_cluster_state
           ignore_errors: "{{ _run_timeout is defined }}"
 
+        - name: Count the healthy instances of each route
+          aurora.cluster.status_info:
+            step: routes
+          register: __aurora_cluster_routes
+          ignore_errors: "{{ _run_timeout is defined }}"
+          when: _run_only_daemons is undefined and __aurora_cluster_state is not failed
+
         - name: Continue without a machine that does not answer
           ansible.builtin.import_tasks: tasks/no_answer.yml
           delegate_facts: true
           vars:
-            _run_answer: "{{ __aurora_cluster_state }}"
+            _run_answer: "{{ __aurora_cluster_state if __aurora_cluster_state is failed else __aurora_cluster_routes }}"
             _run_asked: *asker
 
 - name: Detect the monitoring machine

@@ -18,7 +18,12 @@ Values = dict[str, Any]
 class ActionModule(Action):
     def run(self, tmp: None = None, task_vars: Values | None = None) -> Values:
         super().run(tmp, task_vars)
-        steps = {"cluster": self.ask_cluster, "outage": self.examine_outage, "ensembles": self.try_ensembles}
+        steps = {
+            "cluster": self.ask_cluster,
+            "routes": self.ask_routes,
+            "outage": self.examine_outage,
+            "ensembles": self.try_ensembles,
+        }
         _checked, given = self.validate_argument_spec({"step": {"required": True, "choices": [*steps]}})
         variables = task_vars or {}
         return steps[given["step"]](read_hosts_once(variables["hostvars"]), variables)
@@ -28,11 +33,11 @@ class ActionModule(Action):
 
     def ask_cluster(self, hostvars: Any, task_vars: Values) -> Values:
         members, routes = cluster_members(task_vars["groups"], hostvars), cluster_routes(hostvars, task_vars["groups"])
-        state = self.call("cluster_state", task_vars, members=members, routes=routes, work=True)
-        if state.get("failed") or not routes or "_run_only_daemons" in task_vars:
-            return state
-        found = self.call("route_info", task_vars, members=members, routes=routes)
-        return found if found.get("failed") else {**state, "healthy": found["healthy"]}
+        return self.call("cluster_state", task_vars, members=members, routes=routes, work=True)
+
+    def ask_routes(self, hostvars: Any, task_vars: Values) -> Values:
+        members, routes = cluster_members(task_vars["groups"], hostvars), cluster_routes(hostvars, task_vars["groups"])
+        return self.call("route_info", task_vars, members=members, routes=routes) if routes else {}
 
     def examine_outage(self, hostvars: Any, task_vars: Values) -> Values:
         host, examined = task_vars["inventory_hostname"], task_vars["ansible_play_hosts"]

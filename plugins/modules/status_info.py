@@ -14,11 +14,12 @@ description:
 options:
   step:
     description:
-      - V(cluster) calls M(aurora.cluster.cluster_state), and then M(aurora.cluster.route_info) if there are routes.
+      - V(cluster) calls M(aurora.cluster.cluster_state).
+      - V(routes) calls M(aurora.cluster.route_info) if there are routes.
       - V(outage) calls M(aurora.cluster.outage_info) for the play's machines, and for this machine's units that do not serve.
       - V(ensembles) calls that module only for the members of the ensembles.
     type: str
-    choices: [cluster, outage, ensembles]
+    choices: [cluster, routes, outage, ensembles]
     required: true
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes
@@ -26,7 +27,7 @@ extends_documentation_fragment:
 """
 
 EXAMPLES = r"""
-- name: Ask one machine about all daemons and routes
+- name: Ask one machine about all daemons
   aurora.cluster.status_info:
     step: cluster
   run_once: true

@@ -49,6 +49,8 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.unfinished import collect_answers
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.findings import compare_machines
 
+ROUTES = "__aurora_cluster_routes"  # see playbooks/plays/gather_status.yml
+
 
 def _with_all_units(groups: Mapping, hostvars: Mapping, row: tuple) -> tuple:
     """Return a machine's row with the stopped units that only the inspection of its components has seen, such as Alertmanager."""
@@ -135,7 +137,8 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str] | None
     timer = read_timer(name)
     all_backups = sorted([*(backups or []), *(timer.backups if timer else [])], key=os.path.basename)
     backup = all_backups[-1] if all_backups else ""
-    routes = describe_routes(hostvars, groups, state.get("healthy", {}))
+    healthy = [hostvars[host][ROUTES]["healthy"] for host in hosts if "healthy" in hostvars[host].get(ROUTES, {})]
+    routes = describe_routes(hostvars, groups, healthy[0] if healthy else {})
     for route_name, route in routes.items():
         route["responses"] = state.get("responses", {}).get(route_name)
     empty_routes = sorted(set(state.get("empty_routes", [])))
