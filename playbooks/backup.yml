@@ -5,6 +5,9 @@
   vars:
     _run_why: Backups are taken from the leaders, and any machine may be a leader.
 
+- name: Wait for the cluster lock, on request
+  ansible.builtin.import_playbook: plays/await_lock.yml
+
 - name: Query every machine
   ansible.builtin.import_playbook: plays/gather_status.yml
   vars: {_run_only_daemons: true}

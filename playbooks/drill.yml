@@ -59,6 +59,9 @@
           else 'is not managed over SSH' }}. Run drills only on remote machines that are safe to disrupt.
       when: __got_machine.stdout == __got_controller.stdout or ansible_connection | default('ssh') not in ['ssh', 'ansible.builtin.ssh']
 
+- name: Wait for the cluster lock, on request
+  ansible.builtin.import_playbook: plays/await_lock.yml
+
 - name: Query every machine
   ansible.builtin.import_playbook: plays/gather_status.yml
 
@@ -67,23 +70,30 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Fail unless the cluster is healthy
-      ansible.builtin.fail:
-        msg: |-
-          Nothing has been changed. A drill needs a healthy cluster:
-          {% for problem in __aurora_cluster_status.problems %}
-          - {{ problem }}
-          {% endfor %}
-      when: __aurora_cluster_status.problems | length > 0
-      run_once: true
+    - name: Check the cluster
+      block:
+        - name: Fail unless the cluster is healthy
+          ansible.builtin.fail:
+            msg: |-
+              Nothing has been changed. A drill needs a healthy cluster:
+              {% for problem in __aurora_cluster_status.problems %}
+              - {{ problem }}
+              {% endfor %}
+          when: __aurora_cluster_status.problems | length > 0
+          run_once: true
 
-    - name: Refuse failures that would lose data
-      ansible.builtin.fail:
-        msg: "Nothing has been changed. {{ __dangers | join('\n') }}"
-      vars:
-        __dangers: "{{ __aurora_cluster_chosen | aurora.cluster._drill_dangers(hostvars, groups) }}"
-      when: __dangers | length > 0
-      run_once: true
+        - name: Refuse failures that would lose data
+          ansible.builtin.fail:
+            msg: "Nothing has been changed. {{ __dangers | join('\n') }}"
+          vars:
+            __dangers: "{{ __aurora_cluster_chosen | aurora.cluster._drill_dangers(hostvars, groups) }}"
+          when: __dangers | length > 0
+          run_once: true
+      always:
+        - name: Release the lock after a failure
+          ansible.builtin.include_tasks: plays/tasks/release_lock.yml
+          when: ansible_play_batch | length == 0
+          run_once: true
 
 - name: Run the drill
   hosts: aurora_cluster

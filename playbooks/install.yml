@@ -2,6 +2,9 @@
 - name: Check that the inventory has machines
   ansible.builtin.import_playbook: plays/require_hosts.yml
 
+- name: Wait for the cluster lock, on request
+  ansible.builtin.import_playbook: plays/await_lock.yml
+
 - name: Check the inventory and the machines
   ansible.builtin.import_playbook: preflight.yml
 

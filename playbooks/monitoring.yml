@@ -24,6 +24,9 @@
   vars:
     __machines: "{{ groups['cluster_monitoring'] | default([]) + groups['devtools'] | default([]) }}"
 
+- name: Wait for the cluster lock, on request
+  ansible.builtin.import_playbook: plays/await_lock.yml
+
 - name: Find how the running cluster is secured
   ansible.builtin.import_playbook: plays/hold_back.yml
   vars: {_run_deploys: true}

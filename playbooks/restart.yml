@@ -22,6 +22,9 @@
       when: "'restart_reinit' | aurora.cluster._read == []"
       run_once: true
 
+- name: Wait for the cluster lock, on request
+  ansible.builtin.import_playbook: plays/await_lock.yml
+
 - name: Find how the running cluster is secured
   ansible.builtin.import_playbook: plays/hold_back.yml
 

@@ -32,6 +32,9 @@
       when: __aurora_cluster_started.passed | length > 0
       run_once: true
 
+- name: Wait for the cluster lock, on request
+  ansible.builtin.import_playbook: plays/await_lock.yml
+
 - name: Find how the running cluster is secured
   ansible.builtin.import_playbook: plays/hold_back.yml
 

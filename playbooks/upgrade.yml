@@ -7,6 +7,9 @@
     _run_why: An upgrade starts with a backup taken from the leaders, and any machine may be a leader. To upgrade only some machines, without a
       backup, use aurora.cluster.site.
 
+- name: Wait for the cluster lock, on request
+  ansible.builtin.import_playbook: plays/await_lock.yml
+
 - name: Find how the running cluster is secured
   ansible.builtin.import_playbook: plays/hold_back.yml
   vars: {_run_deploys: true}

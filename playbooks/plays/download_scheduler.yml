@@ -7,8 +7,15 @@
   any_errors_fatal: true
   tags: [always, preflight, preflight_inventory]
   tasks:
-    - name: Download the Aurora scheduler release
-      ansible.builtin.include_role:
-        name: aurora.cluster.aurora_scheduler
-        tasks_from: _release
-        rolespec_validate: false
+    - name: Download the release
+      block:
+        - name: Download the Aurora scheduler release
+          ansible.builtin.include_role:
+            name: aurora.cluster.aurora_scheduler
+            tasks_from: _release
+            rolespec_validate: false
+      always:
+        - name: Release the lock after a failure
+          ansible.builtin.include_tasks: tasks/release_lock.yml
+          when: ansible_play_batch | length == 0
+          run_once: true

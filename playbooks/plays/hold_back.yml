@@ -8,6 +8,13 @@
   any_errors_fatal: true
   tags: [always, preflight_machines]
   tasks:
-    - name: Find how the running cluster is secured
-      ansible.builtin.include_tasks: tasks/hold_back.yml # an old ansible-core could not read it
-      run_once: true
+    - name: Inspect the security
+      block:
+        - name: Find how the running cluster is secured
+          ansible.builtin.include_tasks: tasks/hold_back.yml # an old ansible-core could not read it
+          run_once: true
+      always:
+        - name: Release the lock after a failure
+          ansible.builtin.include_tasks: tasks/release_lock.yml
+          when: ansible_play_batch | length == 0
+          run_once: true

@@ -1,5 +1,8 @@
 ---
 # Begins the playbook of one component, which is in `_run_components`.
+- name: Wait for the cluster lock, on request
+  ansible.builtin.import_playbook: await_lock.yml
+
 - name: Find how the running cluster is secured
   ansible.builtin.import_playbook: hold_back.yml
   vars: {_run_deploys: true, _run_brings: "{{ _run_components }}"}

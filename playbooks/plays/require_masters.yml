@@ -16,5 +16,8 @@
       when: groups['mesos_master'] | default([]) | length == 0
       run_once: true
 
+- name: Wait for the cluster lock, on request
+  ansible.builtin.import_playbook: await_lock.yml
+
 - name: Find how the running cluster is secured
   ansible.builtin.import_playbook: hold_back.yml

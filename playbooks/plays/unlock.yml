@@ -1,7 +1,7 @@
 ---
 # The last play of each playbook that changes something.
 - name: Finish the run
-  hosts: "{{ query('aurora.cluster.plan', 'lock_holders', '__aurora_cluster_lock') }}"
+  hosts: "{{ query('aurora.cluster.plan', 'to_unlock') }}"
   gather_facts: false
   strategy: ansible.builtin.linear
   tasks:

@@ -4,17 +4,31 @@
 
 from __future__ import annotations
 
+import hashlib
 import multiprocessing
 import os
 import socket
+import time
 from datetime import datetime
 from pathlib import Path
+from typing import Any
 
 from ansible import context
-from ansible.module_utils.parsing.convert_bool import boolean
+from ansible.errors import AnsibleConnectionFailure
 from ansible_collections.aurora.cluster.plugins.module_utils._computer import computer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Action
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.output import show_progress
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.steps import repeat_command
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.user_name import find_user_name
+
+Values = dict[str, Any]
+OPTIONS = {
+    "state": {"required": True, "choices": ["held", "released"]},
+    "take_over": {"type": "bool", "default": False},
+    "instead_of": {"type": "str", "default": ""},
+    "timeout": {"type": "int", "default": 0},
+}
+POLL_SECONDS = 3
 
 
 def hidden(pid: int) -> bool:
@@ -48,8 +62,10 @@ def this_run() -> dict:
     """Describe the process of ansible-playbook, which each task's process comes from."""
     pid = (multiprocessing.parent_process() or multiprocessing.current_process()).pid
     host = socket.gethostname()
+    # Runners from one image can have the same name, and start the same process at the same tick.
+    boot = hashlib.sha256(computer().encode()).hexdigest()[:8]
     return {
-        "id": f"{host}-{pid}-{started(pid)}",
+        "id": f"{host}-{pid}-{started(pid)}-{boot}",
         "who": f"{find_user_name()}@{host}",
         "computer": computer(),
         "pid": pid,
@@ -59,28 +75,54 @@ def this_run() -> dict:
     }
 
 
+def describe_holder(run: Values) -> str:
+    return (
+        f"{run['who']} has been changing this cluster since {run['since']} ({run['playbook']}, process {run['pid']})."
+    )
+
+
 def sentence(run: dict) -> str:
     """Say who holds the lock, and what to do; nothing where nobody does."""
     if not run:
         return ""
     return (
-        f"{run['who']} has been changing this cluster since {run['since']} ({run['playbook']}, process {run['pid']}). "
-        "Wait for that run to finish, then run this again. If that run was interrupted, take over the lock with -e aurora_cluster_take_over=true."
+        f"{describe_holder(run)} Wait for that run to finish, then run this again. If that run has ended, take over its lock. "
+        + repeat_command(aurora_cluster_take_over_from=run["id"])
     )
 
 
 class ActionModule(Action):
     def run(self, tmp=None, task_vars=None):
         result = super().run(tmp, task_vars)
-        arguments = {"state": self._task.args.get("state"), "run": this_run()}
-        result.update(self._lock(arguments, task_vars))
-        other = result.get("other")
-        if other and (ended(other) or boolean(self._task.args.get("take_over", False))):
-            result.update(self._lock({**arguments, "instead_of": other["id"]}, task_vars))
+        _checked, options = self.validate_argument_spec(OPTIONS)
+        result.update(self._ask(options, task_vars))
+        if result.get("other") and options["timeout"] > 0:
+            result.update(self._wait(result, options, task_vars))
         result["refusal"] = sentence(result.get("other"))
         return result
 
-    def _lock(self, arguments, task_vars):
-        return self._execute_module(
-            module_name="aurora.cluster.cluster_lock", module_args=arguments, task_vars=task_vars
-        )
+    def _wait(self, answer: Values, options: Values, task_vars: Values) -> Values:
+        show_progress(f"Waiting up to {options['timeout']} s for the lock. {describe_holder(answer['other'])}")
+        deadline = time.monotonic() + options["timeout"]
+        while answer.get("other") and (left := deadline - time.monotonic()) > 0:
+            time.sleep(min(left, POLL_SECONDS))
+            # The holder may be rebooting this machine. That removes the lock, although the holder goes on. So the refusal stands.
+            try:
+                latest = self._ask(options, task_vars)
+            except AnsibleConnectionFailure:
+                break
+            if "other" not in latest:
+                break
+            answer = latest
+        return answer
+
+    def _ask(self, options: Values, task_vars: Values) -> Values:
+        arguments = {"state": options["state"], "run": this_run(), "instead_of": options["instead_of"]}
+        answer = self._call(arguments, task_vars)
+        other = answer.get("other")
+        if other and (ended(other) or options["take_over"]):
+            return self._call({**arguments, "instead_of": other["id"]}, task_vars)
+        return answer
+
+    def _call(self, arguments: Values, task_vars: Values) -> Values:
+        return dict(self._execute_module("aurora.cluster.cluster_lock", dict(arguments), task_vars=task_vars))

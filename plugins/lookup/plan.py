@@ -37,7 +37,12 @@ from ansible_collections.aurora.cluster.plugins.module_utils._components import 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Lookup
 from ansible_collections.aurora.cluster.plugins.plugin_utils._monitoring import monitored
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import answers
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import hosts_of_plays, machine_updates, planned_hosts
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import (
+    hosts_of_plays,
+    lock_holders,
+    machine_updates,
+    planned_hosts,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import read_hosts_once
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.memory import freeze_objects
 
@@ -57,7 +62,6 @@ SELECTIONS: dict[str, Callable[..., list[Any]]] = {
     "unchanged_balancers": planned_hosts.list_unchanged_balancers,
     "acls": hosts_of_plays.list_acl_hosts,
     "chosen_machines": hosts_of_plays.list_chosen_machines,
-    "lock_holders": hosts_of_plays.lock_hosts,
     "outdated_firewalls": hosts_of_plays.list_firewalls_to_update,
     "outdated_hosts_files": hosts_of_plays.list_hosts_to_update,
     "to_hold_back": hosts_of_plays.list_hosts_to_hold_back,
@@ -65,6 +69,10 @@ SELECTIONS: dict[str, Callable[..., list[Any]]] = {
     "to_verify": hosts_of_plays.hosts_to_verify,
     "with_release": hosts_of_plays.list_hosts_with_release,
     "writing_for_others": hosts_of_plays.list_telling_hosts,
+    "early_lock_holders": lock_holders.list_early_holders,
+    "lock_holders": lock_holders.lock_hosts,
+    "other_lock_holders": lock_holders.list_other_holders,
+    "to_unlock": lock_holders.list_hosts_to_unlock,
     "to_examine": answers.list_hosts_to_examine,
     "machine_updates": machine_updates.machine_turns,
     "monitors": monitored.monitored_on,

@@ -29,9 +29,14 @@ options:
     type: dict
     default: {}
   instead_of:
-    description: The RV(other.id) of the run to take the lock from. The module's action plugin sets it.
+    description: Take the lock from the run with this RV(other.id), and from no other run.
     type: str
     default: ""
+  timeout:
+    description: How many seconds to wait for another run to release the lock. The wait ends early if the machine stops answering.
+    type: int
+    default: 0
+    version_added: 3.0.0
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes
   - aurora.cluster.attributes
@@ -152,6 +157,7 @@ def main() -> None:
             "take_over": {"type": "bool", "default": False},
             "run": {"type": "dict", "default": {}},
             "instead_of": {"type": "str", "default": ""},
+            "timeout": {"type": "int", "default": 0},
         },
     )
     other: dict = {}

@@ -33,7 +33,7 @@ class Checked:
 def expression() -> str:
     """Return the template that gives the playbook its problems."""
     play = yaml.safe_load((ROOT / "playbooks/preflight.yml").read_text(encoding="utf-8"))[0]
-    return play["tasks"][0]["vars"]["_run_problems"]
+    return play["tasks"][0]["block"][0]["vars"]["_run_problems"]
 
 
 def set_command_line(monkeypatch, options) -> None:

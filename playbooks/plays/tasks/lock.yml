@@ -12,9 +12,10 @@
   when: _common_witnesses is undefined and __needs_secrets | default(true)
 
 - name: Acquire the cluster lock
-  aurora.cluster.cluster_lock:
+  aurora.cluster.cluster_lock: &held
     state: held
     take_over: "{{ 'aurora_cluster_take_over' | aurora.cluster._read }}"
+    instead_of: "{{ 'aurora_cluster_take_over_from' | aurora.cluster._read }}"
   register: __aurora_cluster_first_lock
   when: inventory_hostname == ansible_play_hosts | first # run_once would end the run where that machine is dead
   delegate_to: "{{ groups['aurora_cluster'] | first }}"
@@ -22,9 +23,7 @@
   any_errors_fatal: false
 
 - name: Acquire the lock on every machine
-  aurora.cluster.cluster_lock:
-    state: held
-    take_over: "{{ 'aurora_cluster_take_over' | aurora.cluster._read }}"
+  aurora.cluster.cluster_lock: *held
   register: __aurora_cluster_lock
   vars:
     __first_lock: "{{ hostvars[ansible_play_hosts | first].__aurora_cluster_first_lock }}"

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Select the machines for a play: machines that preflight has not fully inspected (plugins/action/machine_info.py), and machines that hold the lock."""
+"""Select the machines for a play: machines that preflight has not fully inspected (plugins/action/machine_info.py), and others."""
 
 from __future__ import annotations
 
@@ -146,16 +146,6 @@ def hosts_left_out(hostvars: Any, groups: Mapping[str, list[str]]) -> dict[str, 
     rows: list[dict[str, str]] = next((plan["rows"] for plan in plans if plan), [])
     deployed = {row["host"] for row in rows if row["state"] != NEW}
     return telling(hostvars, groups, {row["host"] for row in rows} - deployed)
-
-
-def lock_hosts(hostvars: Any, groups: Mapping[str, list[str]], variable: str) -> list[str]:
-    """Return the hosts that hold the lock, among the hosts that have the variable set.
-
-    Ensemble members are preferred, because there are few. If no member has the variable set, all of these hosts hold the lock.
-    """
-    there = [host for host in groups.get("aurora_cluster", []) if raw(hostvars, host).get(variable)]
-    few = {host for component in ENSEMBLES for host in groups.get(component, [])}
-    return [host for host in there if host in few] or there
 
 
 def list_acl_hosts(hostvars: Any, groups: Mapping[str, list[str]]) -> list[str]:

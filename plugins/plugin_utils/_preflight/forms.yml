@@ -68,7 +68,7 @@
 - variables: ["cluster_balancer_*_timeout", backup_pause_timeout, status_timeout]
   value: "0*[1-9]\\d{0,5}"
   is: a number of seconds from 1 to 999999
-- variables: [cluster_balancer_stop_wait]
+- variables: [aurora_cluster_lock_timeout, cluster_balancer_stop_wait]
   value: "\\d+"
   is: a number of seconds
 - variables: [cluster_balancer_addresses, cluster_balancer_proxy_cidrs]

@@ -68,7 +68,11 @@ def name_withheld_options() -> str:
 
 
 def join_command(playbook: str, *more: str, **variables: str) -> str:
-    words = ["ansible-playbook", *list_repeated_options(), f"aurora.cluster.{playbook}", *more]
+    return _join_words([f"aurora.cluster.{playbook}", *more], variables)
+
+
+def _join_words(arguments: list[str], variables: dict[str, str]) -> str:
+    words = ["ansible-playbook", *list_repeated_options(), *arguments]
     if selectors := [f"{name}={os.environ[name]}" for name in SELECTORS if os.environ.get(name)]:
         words = ["env", *selectors, *words]  # also works behind sudo, and with a quoted value
     for name, value in variables.items():
@@ -82,6 +86,20 @@ def write_command(playbook: str, *more: str, **variables: str) -> str:
     if withheld := name_withheld_options():
         lack = f"The command lacks this run's {withheld}, which can hold a password."
         return f"{lack} Add again what selects the cluster or logs in.\n  {command}"
+    return command
+
+
+def repeat_command(**variables: str) -> str:
+    """Return the end of a message, with this run's command and more variables."""
+    arguments = list(context.CLIARGS.get("args") or ())
+    if limit := context.CLIARGS.get("subset"):
+        arguments += ["--limit", limit]
+    for name, option in (("tags", "--tags"), ("skip_tags", "--skip-tags")):
+        if (tags := sorted(context.CLIARGS.get(name) or ())) not in ([], ["all"]):
+            arguments += [option, ",".join(tags)]
+    command = f"Run: {_join_words(arguments, variables)}"
+    if withheld := name_withheld_options():
+        return f"The command lacks this run's {withheld}, which can hold a password. Add them again.\n  {command}"
     return command
 
 

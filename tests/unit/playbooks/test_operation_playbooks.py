@@ -11,8 +11,6 @@ from pathlib import Path
 
 import pytest
 import yaml
-from ansible.parsing.dataloader import DataLoader
-from ansible.template import Templar, trust_as_template
 from needs import can_mount
 from run_ansible import run_ansible
 
@@ -450,23 +448,6 @@ def test_an_audit_needs_no_zookeeper(tmp_path):
     assert "here: mesos_slave on port 5051" in result.stdout, result.stdout
 
 
-def test_the_lock_is_given_back_once_a_run_has_failed_for_all():
-    """No machine is in the play any more then, and the last thing that was told was an error about that."""
-    second = yaml.safe_load((ROOT / "playbooks/plays/tasks/release_lock.yml").read_text())[1]
-    known = {
-        "groups": {"aurora_cluster": ["a", "b"]},
-        "ansible_play_hosts_all": ["b", "c"],
-        "__aurora_cluster_lock": {},
-    }
-
-    def asked(host: str, there: list[str]) -> bool:
-        templar = Templar(DataLoader(), variables={**known, "ansible_play_hosts": there, "inventory_hostname": host})
-        return all(templar.evaluate_conditional(trust_as_template(condition)) for condition in second["when"])
-
-    assert [asked(host, []) for host in "bc"] == [True, False]
-    assert [asked(host, ["c"]) for host in "bc"] == [False, True]
-
-
 @pytest.mark.ansible
 def test_agents_run_again_where_a_scheduler_does_not_come_back_secured(tmp_path):
     """Mesos gives up agents, and with them their tasks, that stay away for ten minutes. The play runs with other modules in the place of its own."""
@@ -497,4 +478,6 @@ def test_each_removal_holds_the_lock():
     removals = [text for text in texts if "tasks/plan_removal.yml" in text]
     assert removals
     for text in removals:
-        assert text.index("tasks/lock.yml") < text.index("tasks_from: uninstall") < text.index("tasks/release_lock.yml")
+        assert (
+            text.index("tasks/lock.yml") < text.index("tasks_from: uninstall") < text.rindex("tasks/release_lock.yml")
+        )

@@ -8,6 +8,7 @@
       aurora.cluster.cluster_lock:
         state: held
         take_over: "{{ 'aurora_cluster_take_over' | aurora.cluster._read }}"
+        instead_of: "{{ 'aurora_cluster_take_over_from' | aurora.cluster._read }}"
       delegate_to: "{{ __locked }}"
       loop: "{{ _common_plan.locked if _common_plan.to_do and not ansible_check_mode else [] }}"
       loop_control: {loop_var: __locked}

@@ -8,8 +8,10 @@ import pwd
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
+from unittest.mock import Mock
 
 import pytest
+from ansible.errors import AnsibleConnectionFailure
 from ansible_collections.aurora.cluster.plugins.action import cluster_lock as action
 from ansible_collections.aurora.cluster.plugins.modules.cluster_lock import release, take
 
@@ -78,14 +80,15 @@ def test_a_run_of_a_user_whose_processes_are_hidden_goes_on(monkeypatch):
     assert action.ended(run)
 
 
-def test_a_person_is_told_who_holds_it_since_when_and_what_to_do():
+def test_a_person_is_told_who_holds_it_since_when_and_what_to_do(monkeypatch):
+    monkeypatch.setattr(action.context, "CLIARGS", {"args": ["my site.yml"], "subset": "a,b", "tags": ["hosts"]})
     said = action.sentence(
         {"who": "ann@ctl", "since": "2026-12-17 06:00:00+00:00", "playbook": "site.yml", "pid": 7, "id": "x"}
     )
     assert said.startswith(
         "ann@ctl has been changing this cluster since 2026-12-17 06:00:00+00:00 (site.yml, process 7)."
     )
-    assert "-e aurora_cluster_take_over=true" in said
+    assert said.endswith("ansible-playbook 'my site.yml' --limit a,b --tags hosts -e aurora_cluster_take_over_from=x")
     assert action.sentence({}) == ""
 
 
@@ -95,3 +98,17 @@ def test_a_uid_without_an_entry_can_hold_it(monkeypatch, name):
         monkeypatch.setenv(variable, name)
     monkeypatch.setattr(pwd, "getpwuid", {}.__getitem__)
     assert action.this_run()["who"].rpartition("@")[0] == (name or str(os.getuid()))
+
+
+def test_runners_with_one_name_and_one_process_number_differ(monkeypatch):
+    first = action.this_run()["id"]
+    monkeypatch.setattr(action, "computer", lambda: "another boot")
+    assert action.this_run()["id"] != first
+
+
+@pytest.mark.parametrize("silence", [AnsibleConnectionFailure("down"), {"failed": True}])
+def test_a_wait_does_not_outlast_a_reboot_that_removes_the_lock(monkeypatch, silence):
+    held = {"other": {"who": "ann@ctl", "since": "noon", "playbook": "update_machines", "pid": 7}}
+    monkeypatch.setattr(action, "POLL_SECONDS", 0)
+    waiter = Mock(_ask=Mock(side_effect=[held, silence, {"other": {}}]))
+    assert action.ActionModule._wait(waiter, held, {"timeout": 600}, {}) == held

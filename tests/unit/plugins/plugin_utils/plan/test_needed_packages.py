@@ -13,7 +13,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import plan
 from members import fresh, member, reason
 
 PLAYS = yaml.safe_load((Path(__file__).parents[5] / "playbooks/plays/install.yml").read_text(encoding="utf-8"))
-FETCH_ONLY = PLAYS[0]["tasks"][0]["vars"]["_common_fetch_only"]
+FETCH_ONLY = PLAYS[0]["tasks"][0]["block"][0]["vars"]["_common_fetch_only"]
 
 
 def follow_plan(monkeypatch, component, seen):
