@@ -70,9 +70,11 @@ def test_the_role_gives_an_open_cluster_its_own_rules(cluster):
     assert not has_changed(play(cluster, write_own_play(cluster), "--check"))
 
 
-def test_a_named_level_outweighs_the_machines(cluster):
+def test_a_named_level_outweighs_the_machines_but_opens_no_observer_without_a_login(cluster):
     play(cluster, write_own_play(cluster, aurora_cluster_security="tls"))
-    assert read_rules(cluster) == TLS_RULES
+    assert read_rules(cluster) == {**TLS_RULES, "two": OPEN_RULES["two"]}
+    play(cluster, "aurora.cluster.firewall", *ENABLED, "-e", "aurora_cluster_security=tls")
+    assert read_rules(cluster)["two"] == OPEN_RULES["two"]
     play(cluster, write_own_play(cluster, aurora_cluster_security="none"))
     assert read_rules(cluster) == OPEN_RULES
 

@@ -35,6 +35,16 @@
   ignore_unreachable: true
   ignore_errors: true # the rules do not depend on one other machine
 
+# The inventory may name tls before aurora.cluster.secure has run.
+- name: Find out whether the deployed observer lacks a login or TLS
+  ansible.builtin.command:
+    argv: [grep, --files-without-match, --no-messages, "^# Security: tls", /etc/default/thermos-cluster]
+  register: __firewall_observer
+  changed_when: false
+  failed_when: __firewall_observer.rc not in [0, 1, 2] # 2: no observer is deployed
+  check_mode: false
+  when: "'mesos_slave' in group_names and __firewall_teams | length > 0"
+
 - name: Read the loaded rules
   ansible.builtin.command:
     argv: [nft, list, table, inet, aurora_cluster]
@@ -56,6 +66,7 @@
     __wanted: "{{ lookup('ansible.builtin.template', 'firewall.nft.j2') }}"
     # Not a fact, because a later playbook of this command may secure the cluster.
     __firewall_runs_open: &open "{{ 'security' in __firewall_asked.results | default([]) | aurora.cluster._held_back(hostvars, [], true) }}"
+    __firewall_observer_is_open: &observer "{{ __firewall_observer.stdout | default('') | length > 0 }}"
   register: __firewall_compared
   changed_when: __firewall_compared.changed or __firewall_table.rc != 0 or not __firewall_table.stdout | aurora.cluster._match_rules(__wanted)
 
@@ -63,6 +74,7 @@
   ansible.builtin.include_tasks: "{{ role_path }}/tasks/_change.yml"
   vars:
     __firewall_runs_open: *open
+    __firewall_observer_is_open: *observer
   when: __firewall_compared is changed and not ansible_check_mode
 
 - name: Write the units that load the rules at boot and after nftables.service

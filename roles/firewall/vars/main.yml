@@ -37,7 +37,7 @@ __firewall_client_ports:
   - port: "{{ hostvars | aurora.cluster.setting(groups, 'aurora_scheduler_tls_port', inventory_hostname) }}"
     when: "{{ 'aurora_scheduler' in group_names }}"
   - port: "{{ hostvars | aurora.cluster.setting(groups, 'mesos_slave_observer_port', inventory_hostname) }}"
-    when: "{{ 'mesos_slave' in group_names }}"
+    when: "{{ 'mesos_slave' in group_names and not __firewall_observer_is_open | default(false) }}"
 __firewall_security: "{{ 'none' if __firewall_runs_open | default(false) else aurora_cluster_security | default('') | aurora.cluster._level }}"
 # This port has no TLS, and without the guard anybody can end the scheduler there. So a secured one is not public with a range, but only by its name.
 __firewall_closed: "{{ [__firewall_scheduler_port] | difference(__firewall_public | map('string'))
