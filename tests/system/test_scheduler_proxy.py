@@ -108,3 +108,18 @@ def test_half_an_answer_does_not_pass_for_a_whole_one(client):
     client.request("GET", "/half")
     with pytest.raises(http.client.IncompleteRead):
         client.getresponse().read()
+
+
+def test_one_address_cannot_take_all_threads_of_the_scheduler(client, port):
+    def upload(address):
+        plain = socket.create_connection(("127.0.0.1", port), 60, (address, 0))
+        connection = uploads.enter_context(client._context.wrap_socket(plain))
+        Scheduler.called.clear()
+        connection.sendall(b"POST /api HTTP/1.1\r\nHost: one\r\nContent-Length: 2\r\n\r\na")
+        return connection
+
+    with contextlib.ExitStack() as uploads:
+        for address in [*["127.0.0.2"] * 100, "127.0.0.3"]:
+            upload(address)
+            assert Scheduler.called.wait(20)
+        assert upload("127.0.0.2").recv(12) == b"HTTP/1.1 503"
