@@ -14,9 +14,12 @@
         host: "{{ inventory_hostname }}"
         members: "{{ __own_groups | aurora.cluster.cluster_members(hostvars) }}"
         znodes: "{{ __znodes if groups['zookeeper'] | default([]) else {} }}"
+        root: "{{ 'unchecked' if not __owns_root else 'open' if __is_root_open else 'closed' }}"
         open_reading: "{{ 'aurora_scheduler_open_reading' | aurora.cluster._read }}"
       vars:
         __own_groups: "{{ dict(group_names | product([[inventory_hostname]])) }}" # a machine examines only its own daemons
+        __owns_root: "{{ 'zookeeper' in group_names and groups['mesos_master'] | default([]) | length > 0 }}"
+        __is_root_open: "{{ '@' in groups | aurora.cluster.mesos_zk(hostvars) or 'zookeeper_open_root' | aurora.cluster._read }}"
         __znodes:
           mesos: ["{{ groups | aurora.cluster.mesos_zk(hostvars) | regex_replace('^zk://[^/]*', '') }}"]
           aurora:

@@ -4,9 +4,13 @@
 
 from __future__ import annotations
 
+import contextlib
+import json
 import os
+import re
 
 from ansible_collections.aurora.cluster.plugins.module_utils._machine import parse_sockets, parse_unit
+from ansible_collections.aurora.cluster.plugins.module_utils._ownership import read_text
 
 
 def read(*parts: str) -> str:
@@ -37,6 +41,21 @@ def find_holders(proc: str, inodes: set[str]) -> dict[str, int]:
     return holders
 
 
+def find_job(proc: str, pid: int) -> str:
+    """Return the job of a task's process, or else the id of its executor. Return "" for any other process."""
+    executor: dict[str, str] = {}
+    while pid > 1:  # the outermost process counts, because a task can change its own environment
+        entries = dict(entry.split("=", 1) for entry in read(proc, str(pid), "environ").split("\0") if "=" in entry)
+        executor = entries if "MESOS_EXECUTOR_ID" in entries else executor
+        parent = re.search(r"^PPid:\s+(\d+)", read(proc, str(pid), "status"), re.MULTILINE)
+        pid = int(parent[1]) if parent else 0
+    name = executor.get("MESOS_EXECUTOR_ID", "")
+    if sandbox := executor.get("MESOS_SANDBOX"):
+        with contextlib.suppress(ValueError, KeyError, TypeError):
+            name = str(json.loads(read_text(f"{sandbox}/checkpoints/task.json"))["job"])
+    return re.sub(r"[^\w./-]", "?", name)
+
+
 def listening(proc: str = "/proc") -> list[dict]:
     """Return the listening sockets with their holders."""
     sockets = [entry for name in ("tcp", "tcp6") for entry in parse_sockets(read(proc, "net", name))]
@@ -54,4 +73,8 @@ def listening(proc: str = "/proc") -> list[dict]:
                 "unit": parse_unit(read(proc, str(pid), "cgroup")) if known else None,
             }
         )
+    for entry in found:
+        # A task stays in the agent's unit, or gets a scope.
+        if str(entry["unit"]).endswith(("mesos-agent.service", ".scope")) and (job := find_job(proc, entry["pid"])):
+            entry["job"] = job
     return sorted(found, key=lambda entry: (entry["port"], entry["address"]))

@@ -46,8 +46,10 @@ were_down:
 """
 
 import glob
+import os
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.aurora.cluster.plugins.module_utils._components import HELPERS
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 
 UNITS = "/etc/systemd/system"
@@ -90,7 +92,9 @@ def main() -> None:
             failures.append(f"`{' '.join(words)}` failed: {errors.strip()}")
         return status == 0
 
-    disabled = [unit for unit in module.params["units"] if not is_enabled(module, unit)]
+    # A restart writes no unit, and an earlier release had no helpers.
+    units = [unit for unit in module.params["units"] if unit not in HELPERS or os.path.exists(f"{UNITS}/{unit}")]
+    disabled = [unit for unit in units if not is_enabled(module, unit)]
     for unit in disabled:
         change("systemctl", "enable", "--no-reload", unit)
     if disabled:
@@ -98,7 +102,7 @@ def main() -> None:
     if not change("systemctl", "daemon-reload"):
         module.fail_json(msg=" ".join(failures))
     changed, were_down = bool(disabled), True
-    for unit in module.params["units"]:
+    for unit in units:
         state = module.run_command(["systemctl", "is-active", unit])[1].strip()
         were_down &= state in ("inactive", "failed")
         if verb := choose_verb(module, unit, state):

@@ -112,6 +112,20 @@ def test_an_advertised_address_counts(election, prefix):
     assert (bool(election.zk.exists(own)), bool(election.zk.exists(other))) == (False, True)
 
 
+def test_a_held_port_is_no_running_master(election):
+    with socket.socket() as holder:
+        holder.bind(("127.0.0.101", 0))
+        port = holder.getsockname()[1]
+        own = election.join(ip=ELSEWHERE, port=port)
+        holder.listen()
+        election.run(MESOS_ADVERTISE_IP=ELSEWHERE, MESOS_PORT=port)
+        assert election.zk.exists(own)
+    with socket.socket() as holder:
+        holder.bind(("127.0.0.101", port))
+        election.run(MESOS_ADVERTISE_IP=ELSEWHERE, MESOS_PORT=port)
+    assert not election.zk.exists(own)
+
+
 def test_a_master_without_a_host_name_is_known_by_its_address(election):
     own, other = election.join(hostname="127.0.0.1"), election.join(hostname=ELSEWHERE, ip=ELSEWHERE)
     election.run(MESOS_HOSTNAME="")

@@ -14,6 +14,7 @@ COMPONENTS = {
     "mesos-master": "mesos_master",
     "mesos-agent": "mesos_slave",
     "thermos": "mesos_slave",
+    "aurora-ports": "mesos_slave",
     "aurora-scheduler": "aurora_scheduler",
     "aurora-proxy": "aurora_scheduler",
     "cluster-balancer": "cluster_balancer",

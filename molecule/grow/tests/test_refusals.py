@@ -119,7 +119,9 @@ def test_a_machine_that_is_no_agent_any_more_is_named_and_left_alone(before, tmp
     cluster = Scenario("mol-grow", without(tmp_path, "mesos_slave", "one"))
     run = cluster.play("playbooks/site.yml")
     assert run.status == 0, run.said
-    assert "mesos_slave one left still installed: mesos-agent.service, thermos.service" in run.words
+    assert (
+        "mesos_slave one left still installed: aurora-ports.service, mesos-agent.service, thermos.service" in run.words
+    )
     started = "systemctl show --property=ActiveEnterTimestampMonotonic --value mesos-agent"
     assert CLUSTER.machine("one").check_output(started) in before["one"]
     # It takes part again as the agent it was.

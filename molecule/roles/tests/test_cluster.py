@@ -198,7 +198,9 @@ for log in pathlib.Path("/var/lib/zookeeper/version-2").glob("log.*"):
 
 @contextlib.contextmanager
 def connect_to(name):
-    client = KazooClient(f"{MACHINES.addresses[name]}:2181", timeout=60)
+    known = json.loads(MACHINES.machine(name).check_output("cat /etc/aurora-cluster/credentials.json"))
+    login = ("digest", f"super:{known['zookeeper']['super']}")  # the root node is closed
+    client = KazooClient(f"{MACHINES.addresses[name]}:2181", timeout=60, auth_data=[login])
     client.start(200)
     with contextlib.closing(client):
         yield client

@@ -30,12 +30,12 @@ def may(call, *arguments):
         return False
 
 def tries(path):
-    children = may(zk.get_children, path)
-    yield path, [may(zk.create, path + "/stranger"), may(zk.set_acls, path, OPEN_ACL_UNSAFE)]
+    children = may(zk.get_children, path or "/")
+    yield path, [may(zk.create, path + "/stranger"), may(zk.set_acls, path or "/", OPEN_ACL_UNSAFE)]
     for name in children if isinstance(children, list) else []:
         yield from tries(path + "/" + name)
 
-print(json.dumps({**dict(tries("/mesos")), **dict(tries("/aurora"))}))
+print(json.dumps(dict(tries(""))))
 zk.stop()
 """
 
@@ -99,8 +99,14 @@ def test_a_strange_agent_is_not_registered():
 
 def test_znodes_can_be_read_and_not_changed():
     tries = json.loads(CLUSTER.machine(ONE).check_output("/usr/bin/python3 -c %s", WALK))
-    assert {"/mesos/log_replicas", "/aurora/scheduler"} <= set(tries)
+    assert {"", "/zookeeper/quota", "/mesos/log_replicas", "/aurora/scheduler"} <= set(tries)
     assert {node: done for node, done in tries.items() if any(done)} == {}
+
+
+def test_an_agent_holds_the_ports_of_its_daemons():
+    bind = "import socket, sys; socket.socket().bind(('127.0.0.101', int(sys.argv[1])))"
+    for port in (1338, 2181, 5050, 5051, 8081, 8443):
+        assert "Address already in use" in CLUSTER.machine(ONE).run(f"/usr/bin/python3 -c %s {port}", bind).stderr
 
 
 @pytest.mark.parametrize("port", [8081, 8443])

@@ -8,7 +8,7 @@ import os
 import time
 from collections.abc import Iterable
 
-from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, PORTLESS
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, HELPERS, PORTLESS
 from ansible_collections.aurora.cluster.plugins.module_utils._listening import listening
 from ansible_collections.aurora.cluster.plugins.module_utils._look import look
 from ansible_collections.aurora.cluster.plugins.module_utils._look.unit import Run, log, looping, remedy, show
@@ -22,6 +22,7 @@ def deployed_units(components: Iterable[str]) -> list[str]:
     """Return the units on the components' cards that the collection has written or configured on this machine."""
     cards = [COMPONENTS[name] for name in components]
     units = [unit for card in cards for unit in (*card.units, *card.ports.values(), *card.on_all_machines.values())]
+    units += [unit for card in cards for unit in card.helpers]
     written = look.our_units()
     return [
         unit for unit in dict.fromkeys(units) if unit in written or os.path.exists(f"{look.UNITS}/{unit}.d/{DROP_IN}")
@@ -47,7 +48,7 @@ def wait_for_units(run: Run, units: list[str], timeout: float) -> list[str]:
         for unit in list(waiting):
             state, waited = show(run, unit), time.monotonic() - started
             restarted = state.restarts - restarts.setdefault(unit, state.restarts)
-            if state.active and (unit in listeners or unit in PORTLESS):
+            if state.active and (unit in listeners or unit in PORTLESS + HELPERS):
                 waiting.remove(unit)
             elif state.properties.get("ActiveState") in ("inactive", "failed"):
                 failed[unit] = "is not running"

@@ -125,3 +125,13 @@ def value_problems(name, value, option, forms):
     problems = list(type_problems(name, value, option))
     form = None if problems else form_of(name, forms)
     return problems + (list(form_problems(name, value, form)) if form else [])
+
+
+def as_int(value: object) -> int | None:
+    """Return a variable's value as an integer, or None if it is not an integer. Role specs accept numbers written as text."""
+    if isinstance(value, bool):
+        return None
+    try:
+        return int(str(value))
+    except ValueError:
+        return None

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, DAEMONS, ENSEMBLES
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, DAEMONS, ENSEMBLES, HELPERS
 from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import LEADING
 from ansible_collections.aurora.cluster.plugins.module_utils._look.framework import INACTIVE, STALE
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import members, setting
@@ -98,7 +98,9 @@ def list_suspect_units(variables: Mapping[str, Any], host: str) -> list[str]:
         fails = any(answer and not answer["healthy"] for answer in (seen.get("answer"), remote))
         if component == "aurora_scheduler" and remote and remote["mode"] in LEADING:
             fails = fails or variables[STATE].get("framework") in (INACTIVE, STALE)
-        units += [unit for unit, daemon in seen.get("daemons", {}).items() if fails or not daemon["active"]]
+        for unit, daemon in seen.get("daemons", {}).items():
+            if (fails or not daemon["active"]) and unit not in HELPERS:
+                units.append(unit)
     return units
 
 

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
-from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES, HELPERS
 from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import LEADING
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.disks import name_disk_fault
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.copied_agents import name_id_file
@@ -96,7 +96,7 @@ def _judge_unit(unit: str, seen: Mapping[str, Any], answer: Mapping[str, Any] | 
         return None
     if not daemon["active"]:
         if unit not in seen.get("units", [unit]):
-            return Kind.MISSING, "is not installed"
+            return None if unit in HELPERS else (Kind.MISSING, "is not installed")
         words = daemon.get("words", "")
         # After each crash, a unit is deactivating while its ExecStopPost runs.
         has_crashed = "ActiveState=deactivating" in words and "Result=success" not in words

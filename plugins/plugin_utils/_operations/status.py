@@ -7,7 +7,7 @@ from __future__ import annotations
 import os
 from collections.abc import Mapping
 
-from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, HELPERS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.route_summary import (
     describe_routes,
 )
@@ -57,7 +57,8 @@ def _with_all_units(groups: Mapping, hostvars: Mapping, row: tuple) -> tuple:
     host, address, role, state = row
     asked = cluster_units(host, groups, hostvars)
     seen = [find_look(hostvars[host], name).get("daemons", {}) for name in COMPONENTS if host in groups.get(name, [])]
-    units = {unit.removesuffix(".service"): daemon["active"] for daemons in seen for unit, daemon in daemons.items()}
+    daemons = {unit: daemon for found in seen for unit, daemon in found.items() if unit not in HELPERS}
+    units = {unit.removesuffix(".service"): daemon["active"] for unit, daemon in daemons.items()}
     stopped = [f"{unit} inactive" for unit, active in units.items() if not active and unit not in asked]
     if not stopped:
         return row if asked != ["ssh"] or not units else (host, address, role, "running")

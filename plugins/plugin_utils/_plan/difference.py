@@ -8,6 +8,7 @@ import fnmatch
 import os
 import re
 
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, HELD_PORTS, HELPERS
 from ansible_collections.aurora.cluster.plugins.module_utils._job_roles import DIRECTORY as JOB_ROLES
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.mounts import get_mounts
 
@@ -17,6 +18,7 @@ HARMLESS = {
     "/etc/aurora-cluster/aurora-executor-routes.json",
     "/etc/aurora-cluster/aurora-executor-stop-delay",
     "/etc/needrestart/conf.d/aurora-cluster.conf",
+    *map(HELD_PORTS.format, COMPONENTS),
 }
 
 
@@ -133,6 +135,10 @@ def is_harmless(seen: dict) -> bool:
     return set(seen["differs"]) <= HARMLESS and not differences(
         {**seen, "differs": {}, "mounts": {}, "left_policy": False}
     )
+
+
+def is_running(seen: dict) -> bool:
+    return any(daemon["active"] for unit, daemon in seen["daemons"].items() if unit not in HELPERS)
 
 
 def down(seen: dict) -> list[str]:

@@ -45,13 +45,3 @@ def disagreement(group, variable, values, problems):
             "group %s: members disagree on %s (%s): set one value for the whole group"
             % (group, variable, ", ".join("%s: %s" % item for item in values.items()))
         )
-
-
-def as_int(value):
-    """Return a variable's value as an integer, or None if it is not an integer. Role specs accept numbers written as text."""
-    if isinstance(value, bool):
-        return None
-    try:
-        return int(str(value))
-    except ValueError:
-        return None

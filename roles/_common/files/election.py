@@ -9,10 +9,12 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import socket
 import threading
 import time
 from collections.abc import Callable, Mapping
+from pathlib import Path
 
 import znodes  # plugins/module_utils/_look/znodes.py, which the role puts beside this file
 
@@ -44,6 +46,9 @@ def is_local(ip: str) -> bool:
 
 def is_free(ip: str, port: int) -> bool:
     """Return whether no process listens on a port. connect() cannot tell, because a firewall may refuse the connection."""
+    if not ip:  # on an agent, aurora-ports.service keeps everybody from binding all addresses
+        tables = "".join(table.read_text(encoding="ascii") for table in Path("/proc/net").glob("tcp*"))
+        return not re.search(rf":{port:04X} \S+ 0A ", tables)  # 0A: it listens
     with socket.socket() as probe:
         probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         try:

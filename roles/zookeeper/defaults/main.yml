@@ -45,3 +45,6 @@ zookeeper_files: {}
 
 # Seconds until a member must serve.
 zookeeper_health_timeout: 120
+
+# For Marathon, Kafka or a second cluster.
+zookeeper_open_root: false

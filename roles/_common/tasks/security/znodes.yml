@@ -8,6 +8,7 @@
     # Where services are announced (docs/announcing.md).
     creators: "{{ {'/aurora': 'executors'} if 'aurora' in _common_znodes else {} }}"
     administrator: "{{ _common_znodes_administrator }}"
+    root: "{{ _common_znodes_root }}"
   register: _common_acls
   check_mode: "{{ ansible_check_mode or _run_only_looks | default(false) }}"
   changed_when: _common_acls.changed | default(false) and not _run_only_looks | default(false)

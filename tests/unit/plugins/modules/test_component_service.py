@@ -56,6 +56,12 @@ def test_the_state_decides_the_verb(run, state, options, verb, was_down):
     assert (said["changed"], said["were_down"]) == (bool(verb), was_down)
 
 
+def test_a_restart_leaves_out_a_helper_that_an_earlier_release_lacks(run, monkeypatch, tmp_path):
+    monkeypatch.setattr(component_service, "UNITS", str(tmp_path))
+    units = {"a": ("enabled", "active"), "aurora-ports.service": ("not-found", "inactive")}
+    assert run(units, restart=True)[1] == ["daemon-reload", "restart a"]
+
+
 @pytest.mark.parametrize("link", ["disabled", "enabled-runtime"])
 def test_a_new_link_is_on_the_disk_before_a_start(run, link):
     said, changes = run({"a": (link, "active"), "b": STOPPED})

@@ -9,8 +9,8 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._monitoring.monitor
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_of_plays import hosts_to_verify
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.node_exporters import find_node_exporters
+from ansible_collections.aurora.cluster.plugins.plugin_utils._ports.wanted import wanted_ports
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.machines import check_taken_ports
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.ports import wanted_ports
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 from clusters import cluster
 

@@ -287,6 +287,12 @@ def test_ports_are_not_seen_by_other_users_than_root():
         (["mesos_master"], {"mesos_master_port": "5055"}, [{**NGINX, "port": 5055}], "port 5055 (mesos_master_port)"),
         (["zookeeper"], {}, [NGINX], None),
         (
+            ["mesos_slave"],
+            {"mesos_slave_port": 5051},
+            [{**NGINX, "port": 5051, "unit": "mesos-agent.service", "job": "shop/prod/web"}],
+            "port 5051 (mesos_slave_port) is already in use by a task of the job shop/prod/web (nginx, pid 812)",
+        ),
+        (
             ["mesos_slave", "aurora_scheduler"],
             {"mesos_slave_observer_port": 5050},
             [NGINX],
