@@ -407,6 +407,12 @@ def test_a_failed_backup_is_counted(server):
     assert json.loads(get(f"{server.url}/vars.json")[1])["scheduler_backup_failed"] == 1
 
 
+def test_metrics_have_the_size_of_the_jobs_and_its_limit(server):
+    server.turn(1)
+    values = json.loads(get(f"{server.url}/vars.json")[1])
+    assert (6000 < values["jobs_used_bytes"] < 12000, values["jobs_limit_bytes"]) == (True, 32_000_000)
+
+
 def test_metrics_of_earlier_releases_are_there(server):
     values = json.loads(get(f"{server.url}/vars.json")[1])
     names = {"jvm_uptime_secs", "http_500_responses_events", "zk_connection_state_CONNECTED", "task_store_RUNNING"}

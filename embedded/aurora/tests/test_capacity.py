@@ -4,6 +4,7 @@
 import json
 
 import pytest
+from aurora.common.copies import MARK
 from aurora.scheduler import calls, capacity, flags, main
 from conftest import words
 from served import KEY, SERVICE, offer, report
@@ -113,6 +114,28 @@ def test_job_that_is_still_being_written_counts(lead, monkeypatch):
     )
     call(scheduler, "createJob", description=describe("a", 10))
     assert "the other jobs take 0.6 MB" in said[0]
+
+
+def test_ended_copies_are_one_history_and_take_no_room(lead, monkeypatch):
+    scheduler = lead()
+    for letter in "ab":
+        update(scheduler, describe("web", 1, letter=letter))
+        turn(scheduler, 3)
+    monkeypatch.setattr(capacity, "COPY_KEPT", 0)
+    for number in range(30):
+        copy = describe(f"web.run-{number}", 1, service=False)
+        copy["taskConfig"]["metadata"] = [{"key": MARK, "value": "web"}]
+        call(scheduler, "createJob", description=copy)
+        with scheduler.changing():
+            scheduler.set_status(*scheduler.tasks("PENDING"), "FINISHED")
+    names = {path.rpartition("-")[2] for path in scheduler.store.tasks.by_job}
+    assert ("0" in names, "29" in names, len(scheduler.updates.history)) == (False, True, 1)
+    monkeypatch.setattr(capacity, "COPY_KEPT", 600)  # its client may not have seen the end yet
+    assert len(scheduler.capacity.list_kept("www-data/prod/web.run-29")) == 1
+
+
+def test_pace_of_writes_grows_with_the_limit(lead):
+    assert [lead(megabytes).store.rate for megabytes in (1, 32, 128)] == [4e6, 4e6, 16e6]
 
 
 def test_fewer_instances_make_room(lead):

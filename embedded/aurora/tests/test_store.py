@@ -6,6 +6,7 @@ import resource
 import threading
 import time
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils._look import znodes
@@ -405,6 +406,19 @@ def test_zookeepers_caches_do_not_fill_its_heap(aurora, installed, cache):
             pytest.fail((cluster.base / "zookeeper.log").read_text()[-2000:])
         finally:
             client.stop()
+
+
+@pytest.mark.parametrize(("servers", "expected"), [(1, 0), (3, 4)])
+def test_an_ensemble_gets_large_writes_slowly(aurora, zk, monkeypatch, servers, expected):
+    """Its leader keeps what a stalled follower misses. Ten seconds of writes at full speed filled its heap."""
+    store, pauses = aurora.store.Store(zk, ROOT), []
+    monkeypatch.setattr(aurora.store, "time", SimpleNamespace(monotonic=lambda: sum(pauses), sleep=pauses.append))
+    monkeypatch.setattr(zk, "hosts", zk.hosts * servers)
+    store.rate = 250_000
+    for number in range(10):
+        store.put(f"h{number}", {"mode": "NONE", "attributes": {"rack": ["x" * 249_000]}}, "hosts")
+    store.flush()
+    assert round(sum(pauses)) == expected
 
 
 def seconds(action):

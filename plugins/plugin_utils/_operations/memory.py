@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Name the daemons that have run out of memory. Most serve again by then, so these are warnings."""
+"""Name the daemons that have run out of memory, or of room for jobs. Most still serve, so these are warnings."""
 
 from __future__ import annotations
 
@@ -26,3 +26,14 @@ def warn_of_memory(hostvars: Any, hosts: list[str]) -> list[str]:
             ago = f"{hours} h {minutes} min" if hours else f"{minutes} min"
             warnings.append(f"Warning: {unit.removesuffix('.service')} on {host} ran out of memory {ago} ago: {reason}")
     return warnings
+
+
+def warn_of_jobs_limit(state: Any) -> list[str]:
+    for answer in state["members"].get("aurora_scheduler", {}).values():
+        if (size := answer.get("jobs_bytes")) and size["used"] > size["limit"]:
+            return [
+                f"Warning: the jobs take {size['used'] / 1e6:.1f} MB, and the embedded scheduler's limit is "
+                f"{size['limit'] / 1e6:.0f} MB, so it refuses new and larger jobs. Remove jobs, or raise "
+                "AURORA_JOBS_LIMIT_MB in aurora_scheduler_environment, with eight times as much heap for ZooKeeper"
+            ]
+    return []

@@ -28,7 +28,10 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers
     merge_answers,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.backup_timer import read_timer
-from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.memory import warn_of_memory
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.memory import (
+    warn_of_jobs_limit,
+    warn_of_memory,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.summary import (
     cluster_units,
     describe_machine,
@@ -147,7 +150,7 @@ def cluster_status(groups: Mapping, hostvars: Mapping, backups: list[str] | None
     findings = compare_machines(hostvars, groups, plan, secure_it or other_secrets)
     judged = verdict.judge_daemons(groups, hostvars, looks, state, stopped, plan, findings, unsecured, backup)
     warnings = list_warnings(groups, looks, state, routes, empty_routes) + verdict.warn_of_proxies(hostvars, groups)
-    warnings += verdict.shorten(warn_of_memory(hostvars, hosts))
+    warnings += verdict.shorten(warn_of_memory(hostvars, hosts)) + warn_of_jobs_limit(state)
     held_back = warn_of_held_back(hostvars[hosts[0]]) if hosts else []
     warnings += held_back
     warnings += finishing.warn_of_retired(collect_answers(hostvars, hosts))

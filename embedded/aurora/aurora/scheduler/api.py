@@ -88,6 +88,9 @@ class Api(web.Handler):
         values = {"scheduler_version": VERSION, "framework_registered": int(program.state == "ACTIVE")}
         values |= {"jvm_uptime_secs": self.server.uptime(), "http_500_responses_events": self.server.errors}
         values["scheduler_backup_failed"] = program.scheduler.failed_backups if program.scheduler else 0
+        if program.scheduler:
+            capacity = program.scheduler.capacity
+            values |= {"jobs_used_bytes": capacity.used, "jobs_limit_bytes": capacity.limit}
         values["zk_connection_state_CONNECTED"] = int(bool(connected))
         values |= {f"flag_{name}": text for name, text in program.told.items()}
         values |= {f"scheduler_lifecycle_{state}": int(program.state == state) for state in STATES}

@@ -11,13 +11,15 @@ import json
 import logging
 import os
 import re
+import time
 from collections.abc import Iterable
 from typing import Any
 
+from ..common.copies import is_copy
 from ..common.states import ACTIVE
 from .configs import Config, same
 from .flags import FlagError
-from .store import weigh
+from .store import RATE, weigh
 from .tasks import Refused, job_of, path_of
 from .updates import GOING
 
@@ -29,6 +31,7 @@ VARIABLE, DEFAULT_MB = "AURORA_JOBS_LIMIT_MB", 32  # for ZooKeeper's heap of 256
 WITH_HISTORY = 1.5  # times the limit of the jobs
 LEAST_HISTORY = 0.25  # likewise; jobs above the limit must not cost the others the records that `job revert` needs
 EVENTS = 1000  # bytes that a task usually has besides its configuration
+COPY_KEPT = 60  # seconds; the client of `job run` must see the end of its copy
 
 
 def read_limit() -> int:
@@ -43,20 +46,30 @@ def measure_task(config: Config) -> int:
     return weigh(len(json.dumps(config)) + EVENTS)
 
 
+def is_result(task: Task) -> bool:
+    """Return whether somebody may still ask how an ended task has ended."""
+    config = task["assignedTask"]["task"]
+    if is_copy(config):
+        return time.time() - task["taskEvents"][-1]["timestamp"] / 1000 < COPY_KEPT
+    return not config["isService"]
+
+
 class Capacity:
     def __init__(self, scheduler: Any) -> None:
         self.scheduler, self.store, self.limit = scheduler, scheduler.store, read_limit()
         self.unprunable = 0  # what the last pruning had to leave, if that was too much
+        self.used = 0  # by all jobs, at the last sample
+        self.store.rate = RATE * max(1, self.limit / (DEFAULT_MB * MB))  # ZooKeeper's heap grows with the limit
 
     def list_kept(self, path: str) -> list[Task]:
-        """Return the tasks that are no history: the active ones, and each instance's last one unless it is a service's."""
+        """Return the tasks that are no history: the active ones, and each instance's last one if that is a result."""
         tasks, template = self.store.tasks.by_job.get(path, {}).values(), self.store.tables["crons"].get(path)
         in_order = sorted(tasks, key=lambda task: (task["status"] in ACTIVE, task["taskEvents"][0]["timestamp"]))
         last = {task["assignedTask"]["instanceId"]: task for task in in_order}
         kept = [task for task in tasks if task["status"] in ACTIVE]
         for instance, task in last.items():
             is_surplus = template and instance >= template["instanceCount"]
-            if not (task["status"] in ACTIVE or task["assignedTask"]["task"]["isService"] or is_surplus):
+            if task["status"] not in ACTIVE and is_result(task) and not is_surplus:
                 kept.append(task)
         return kept
 
@@ -91,6 +104,10 @@ class Capacity:
         live = {*self.store.tasks.active_by_job, *self.store.tables["crons"], *self.scheduler.creating}
         paths = {*live, *self.store.tasks.by_job, *self.store.tables["updates"]} - {path}
         return sum(self.measure_job(other, self.measure_instances(other), other in live) for other in paths)
+
+    def sample(self) -> None:
+        """Measure the jobs for /vars, which is asked too often for that."""
+        self.used = self.measure_others("")
 
     def is_return(self, config: Config, instances: Iterable[int]) -> bool:
         """Return whether all these instances have this configuration, or had it in a task or before an update."""
@@ -135,8 +152,8 @@ class Capacity:
         entries = [entry for entry in entries if entry[2] in self.store.tables["history"]]
         kept = {task["assignedTask"]["taskId"] for path in self.store.tasks.by_job for task in self.list_kept(path)}
         for name, task in sorted(self.store.tasks.items(), key=lambda item: -item[1]["taskEvents"][-1]["timestamp"]):
-            if name not in kept:
-                entries.append((path_of(job_of(task)), "tasks", name))
+            if name not in kept:  # all copies share one history, because each is a job of its own
+                entries.append(("" if is_copy(task["assignedTask"]["task"]) else path_of(job_of(task)), "tasks", name))
         taken, depth = collections.Counter[str](), {}
         for path, table, name in entries:  # from what a job misses most
             taken[path] += self.store.sizes[self.store.path(table, name)]

@@ -150,6 +150,12 @@ def test_the_leader_tells_where_its_active_agents_with_tasks_are():
     assert (answer["agents"], answer["busy_agents"]) == (["busy", "empty"], {"busy": "192.0.2.12"})
 
 
+def test_the_embedded_scheduler_tells_the_size_of_its_jobs():
+    figures = {"framework_registered": 1, "jobs_used_bytes": 2, "jobs_limit_bytes": 1}
+    with daemon({"/leaderhealth": (200, {}), "/vars.json": (200, figures)}) as port:
+        assert ask.ask("aurora_scheduler", "127.0.0.1", [port])["jobs_bytes"] == {"used": 2, "limit": 1}
+
+
 def test_a_leading_scheduler_that_mesos_does_not_know_does_not_serve():
     with daemon({"/leaderhealth": (200, {}), "/vars.json": (200, {"framework_registered": 0})}) as port:
         answer = ask.ask("aurora_scheduler", "127.0.0.1", [port])

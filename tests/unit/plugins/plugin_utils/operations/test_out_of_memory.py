@@ -9,6 +9,7 @@ import time
 
 import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils._look.out_of_memory import find_out_of_memory
+from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import STATE
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.status import cluster_status
 
 NOTICE = "A process of this unit has been killed by the OOM killer."
@@ -65,3 +66,11 @@ def test_a_kill_by_the_kernel_is_named(unit, notes):
 def test_a_task_another_kill_and_a_quoted_error_prove_nothing():
     assert warn("mesos-agent", [(60, NOTICE), (100, KILLED), (900, NOTICE)]) == []
     assert warn("aurora-scheduler", logged=[(60, f"I0108 Task failed: {HEAP}")]) == []
+
+
+@pytest.mark.parametrize(("used", "count"), [(32_000_000, 0), (45_600_000, 1)])
+def test_jobs_above_the_embedded_schedulers_limit_are_named(used, count):
+    answer = {"mode": "leader", "healthy": True, "message": "", "jobs_bytes": {"used": used, "limit": 32_000_000}}
+    state = {"members": {"aurora_scheduler": {"a": answer}}, "agents": [], "tasks": [], "problems": []}
+    warnings = cluster_status({"aurora_cluster": ["a"]}, {"a": {STATE: state}})["warnings"]
+    assert ["take 45.6 MB" in text and "AURORA_JOBS_LIMIT_MB" in text for text in warnings] == [True] * count
