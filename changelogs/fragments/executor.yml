@@ -15,7 +15,8 @@ breaking_changes:
     ``max_failures``. Nothing changes for services, or for ephemeral and final processes.
   - >-
     aurora client - ``aurora job run`` refuses any input that has data, such as a pipe from ``zcat``, so that a restore no longer
-    succeeds without its dump. If the data comes only after the start, the command runs to its end, and the client fails.
+    succeeds without its dump. It waits up to 10 seconds for the program before ``|``. If the data comes later, the command
+    runs to its end without it, and the client fails.
     Add ``</dev/null``, also in a ``while read`` loop, and in a script that the shell reads from its input.
     An idle pipe and a terminal still work.
 bugfixes:

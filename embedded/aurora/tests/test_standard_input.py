@@ -85,6 +85,19 @@ def test_an_idle_or_ended_stream_and_a_terminal_get_no_word(run_with, kind):
         assert ("input" in err, copies) == (False, 1)
 
 
+@pytest.mark.parametrize(
+    ("writer", "patience", "expected"),
+    [("sleep 1; echo rows", 60, (6, 0)), ("sleep 0.2", 600, (4, 1)), ("exec sleep 600", 0.1, (4, 1))],
+    ids=["slow", "ends without data", "idle"],
+)
+def test_the_command_before_a_pipe_gets_time_to_write(run_with, monkeypatch, writer, patience, expected):
+    monkeypatch.setattr("aurora.client.commands.standard_input.PATIENCE", patience)
+    with subprocess.Popen(["sh", "-c", writer], stdout=subprocess.PIPE) as process:
+        code, _err, copies = run_with(process.stdout)
+        process.kill()
+    assert (code, copies) == expected
+
+
 def test_no_input_gets_no_word(run_with, tmp_path):
     (tmp_path / "empty").touch()
     (tmp_path / "log").write_text("old\n")

@@ -6,7 +6,9 @@ Nothing is consumed, because the data may be the caller's: the list of a loop, o
 
 import contextlib
 import fcntl
+import glob
 import os
+import select
 import stat
 import sys
 import termios
@@ -14,6 +16,7 @@ import termios
 from ..exit_codes import BAD_PARAMETER, Exit, tell
 
 REMEDY = "If it needs none, add </dev/null"
+PATIENCE = 10  # seconds for the first byte of a command that writes into the input
 
 
 def has_data() -> bool:
@@ -27,7 +30,23 @@ def has_data() -> bool:
     return False
 
 
+def is_piped() -> bool:
+    """Return whether the input is a program's standard output, as after `|`. The idle pipes of ssh and CI are not."""
+    with contextlib.suppress(AttributeError, OSError):  # closed, or no /proc
+        handle = sys.stdin.fileno()
+        if stat.S_ISFIFO(os.fstat(handle).st_mode):
+            pipe = os.readlink(f"/proc/self/fd/{handle}")
+            for process in glob.glob("/proc/[0-9]*"):
+                with contextlib.suppress(OSError):  # ended, or another user's
+                    if os.readlink(f"{process}/fd/1") == pipe:
+                        return True
+    return False
+
+
 def refuse_data() -> None:
+    if not has_data() and is_piped():
+        tell(f"Waiting up to {PATIENCE} s for data on standard input, which the command would not get. {REMEDY}")
+        select.select([sys.stdin], [], [], PATIENCE)
     if has_data():
         raise Exit(BAD_PARAMETER, f"Standard input has data, but the command would get no input. {REMEDY}")
 
