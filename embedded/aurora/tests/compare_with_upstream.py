@@ -5,7 +5,7 @@ It needs a build of the upstream scheduler, so pytest takes this file only by it
 
     AURORA=aurora-scheduler-0.25.0.tar pytest embedded/aurora/tests/compare_with_upstream.py
 
-There is no agent. So tasks stay PENDING, and nothing changes between two calls.
+Only the test of releases has an agent. Elsewhere, tasks stay PENDING, and nothing changes between two calls.
 """
 
 import json
@@ -23,6 +23,12 @@ ENDED_BY_ITSELF = ("ROLLED_FORWARD", "ROLLED_BACK")
 SERVICE = """
 task = Task(processes=[Process(name="main", cmdline="true")], resources=Resources(cpu=0.1, ram=16 * MB, disk=16 * MB))
 jobs = [Service(cluster="example", role="twice", environment="prod", name="web", task=task)]
+"""
+RELEASE = """
+main = Process(name="main", cmdline="sleep {{version}}")
+task = Task(processes=[main], resources=Resources(cpu=0.1, ram=64 * MB, disk=16 * MB))
+pace = UpdateConfig(watch_secs="{{watch}}", batch_size=3)
+jobs = [Service(cluster="example", role="nobody", environment="prod", name="web", task=task, instances="{{count}}", update_config=pace)]
 """
 
 
@@ -157,6 +163,50 @@ def test_an_update_that_is_asked_for_again_is_not_called_done(server, upstream, 
     until("its task", lambda: upstream.tasks("example/twice/prod/web"))
     code, _out, err = upstream.aurora(*start, "--wait")
     assert (code, "is being updated" in err) == (10, True), err
+
+
+@pytest.fixture
+def with_agent(installed):
+    with started(installed) as cluster:
+        cluster.start_agent()
+        place = ["--ip=127.0.0.3", f"--port={cluster.observer_port}", f"--mesos-root={cluster.base}/agent"]
+        cluster.spawn("observer", cluster.root / "usr/sbin/thermos_observer", *place)
+        start_upstream(cluster)
+        yield cluster
+
+
+def test_releases_can_be_named(with_agent):
+    key, file, aurora = "example/nobody/prod/web", with_agent.base / "release.aurora", with_agent.aurora
+    file.write_text(RELEASE)
+
+    def bind(version, count, watch=1):
+        return file, f"--bind=version={version}", f"--bind=count={count}", f"--bind=watch={watch}"
+
+    def ok(*words):
+        code, out, err = aurora(*words)
+        assert code == 0, out + err
+        return out + err
+
+    assert "fresh\n" in ok("job", "run", key, "--config", *bind(901, 2), "--", "echo", "fresh")
+    for only, version, count in [("", 901, 2), ("/0", 902, 2), ("", 903, 1)]:
+        ok("update", "start", "--wait", "-m", f"v{version}", key + only, *bind(version, count))
+    file.write_text(RELEASE.replace("cpu=0.1", "cpu=100"))  # no agent has room, so the update cannot end first
+    ok("update", "start", key, *bind(904, 1))
+    file.write_text(RELEASE)
+    ok("update", "rollback", "--wait", key)
+    assert '("v903")' in ok("job", "run", key, "--", "true")
+    ok("update", "start", key, *bind(905, 3, watch=600))
+    until("its tasks", lambda: [task["status"] for task in with_agent.tasks(key)] == ["RUNNING"] * 3, 200)
+    ok("update", "abort", "-m", "not this one", key)
+    rows = json.loads(aurora("update", "list", key, "--write-json")[1])
+    assert [row["message"] for row in rows] == ["", "", "v903", "v902", "v901"]
+    aborted, rolled_back, _shrunk, canary, _first = (row["id"] for row in rows)
+    assert [aurora("job", "revert", key, "--to", name)[0] for name in (aborted, rolled_back, "unknown")] == [6, 6, 6]
+    ok("job", "revert", key, "--to", canary)
+    asked = [("/0", 902), ("/1", 901), ("", 901)]
+    codes = [aurora("job", "diff", "--exit-code", key + only, *bind(version, 2))[0] for only, version in asked]
+    assert (codes, len(with_agent.tasks(key))) == ([0, 0, 1], 2)
+    assert "is already as" in ok("job", "revert", key, "--to", canary)
 
 
 @pytest.mark.parametrize("check", CHECKS)

@@ -138,6 +138,8 @@ def test_a_job_of_another_executor_is_refused():
         ([KEY, "--"], "required: COMMAND"),
         ([KEY, "--with=migrate", "--", "ls"], "the job has no process migrate; its processes: "),
         ([f"{KEY}x", "--", "ls"], "has no task to copy"),
+        ([KEY, "--bind=a=b", "--", "ls"], "name the job file with --config"),
+        ([KEY, "--config=", "--", "ls"], "name the job file with --config"),
     ],
 )
 def test_a_wrong_command_line_starts_nothing(run, world, words, said):  # noqa: F811
@@ -145,6 +147,41 @@ def test_a_wrong_command_line_starts_nothing(run, world, words, said):  # noqa: 
     code, _out, err = run("job", "run", *words)
     assert (code, said in err) == (6, True), err
     assert not any(is_copy(task["assignedTask"]["task"]) for task in world.scheduler.store.tasks.values())
+
+
+@pytest.fixture
+def copy(run, world, monkeypatch):  # noqa: F811
+    """Create a copy with these options. Returns its text, and stderr."""
+    monkeypatch.setattr(runs.Run, "follow", lambda _run: None)
+    monkeypatch.setattr(runs.Run, "conclude", lambda _run, _task: None)
+    monkeypatch.setattr(runs.signal, "signal", lambda *_arguments: None)
+
+    def call(*options):
+        code, out, err = run("job", "run", KEY, "--with=run", *options, "--", "true")
+        assert (code, out) == (0, ""), err
+        return world.scheduler.tasks("PENDING")[-1]["assignedTask"]["task"]["executorConfig"]["data"], err
+
+    return call
+
+
+def test_a_job_file_gives_the_new_code_also_before_the_first_deployment(run, world, copy):  # noqa: F811
+    run.write(seconds="{{version}}")
+    text, err = copy("--config=jobs.aurora", "--bind=version=1")
+    assert ("sleep 1" in text, "Copying" in err, world.states()) == (True, False, {})
+    ok(run("update", "start", "--wait", KEY, "jobs.aurora", "--bind=version=1"))
+    assert "sleep 2" in copy("--config=jobs.aurora", "--bind=version=2")[0]
+    assert "sleep 1" in copy()[0]
+
+
+def test_without_a_file_the_copied_release_is_named(run, world, copy):  # noqa: F811
+    ok(run("job", "create", "--wait-until=RUNNING", KEY, "jobs.aurora"))
+    assert "whose update the scheduler does not know. For the code of a job file, add --config" in copy()[1]
+    for version, only in [(1, ""), (2, "/1")]:
+        run.write(seconds=version)
+        ok(run("update", "start", "--wait", "-m", f"v{version}", KEY + only, "jobs.aurora"))
+    (first,) = world.scheduler.updates.history
+    text, err = copy()
+    assert ("sleep 1" in text, f"the release of update {first}, " in err, '("v1")' in err) == (True, True, True), err
 
 
 def test_jobs_leaves_a_copy_alone(many, aurora):  # noqa: F811

@@ -182,6 +182,7 @@ def start_run(site, *words, key=WEB, stdin=None):
     command = [site.root / "usr/bin/aurora", "job", "run", key, *words]
     pipes = {"stdin": stdin, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
     client = subprocess.Popen(command, env=site.environment, **pipes)
+    assert "--config" in words or client.stderr.readline().startswith(b"Copying ")
     first = client.stderr.readline().decode()
     assert first.startswith(f"Starting {key}.run-"), first
     return client, first.split()[1]
@@ -197,6 +198,13 @@ def run(site, *words, key=WEB):
 def test_run_has_the_code_and_the_secrets_but_no_other_process(site):
     script = 'id -un; ls; cat note "$AURORA_SECRETS/key"; echo oops >&2; exit 42'
     assert run(site, "--", "sh", "-c", script) == (42, b"www-data\nnote\npacked\ngrain\n", "oops\n")
+
+
+@pytest.mark.slow
+def test_run_takes_the_code_of_a_job_file(site):
+    key = f"{ROLE}/prod/nightly"
+    ok(site.aurora("cron", "deschedule", key))
+    assert run(site, "--config", site.base / "jobs.aurora", "--", "cat", "a b/note", key=key) == (0, b"packed\n", "")
 
 
 def test_run_keeps_words_and_output_as_they_are(site):

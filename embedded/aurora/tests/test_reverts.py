@@ -193,6 +193,95 @@ def test_an_instance_whose_past_is_forgotten_is_refused(run, world):
     assert (code, "do not say what instances [2] ran" in err, versions(world)) == (6, True, {0: 2, 1: 2, 2: 2})
 
 
+def list_ids(world):
+    return [update["id"] for update in reversed(world.scheduler.updates.find({}, earlier=True))]
+
+
+@pytest.mark.parametrize("canary", ["/0", "/1"])
+def test_a_canary_whose_update_is_forgotten_is_refused(run, world, canary):
+    for step in [(1, 3), (2, 3, canary), (2, 3)]:
+        ok(deploy(run, *step))
+    world.scheduler.updates.history.clear()
+    for task in world.scheduler.tasks("KILLED"):
+        world.scheduler.forget(task)
+    code, out, err = run("job", "revert", KEY)
+    assert (code, out, versions(world)) == (6, "", {0: 2, 1: 2, 2: 2})
+    assert f"Instances [{canary[1]}] had the version of update" in err
+
+
+@pytest.mark.parametrize(
+    ("history", "goal", "expected"),
+    [
+        pytest.param([(1, 2), (2, 2), (3, 2)], 0, [1, 1], id="two back"),
+        pytest.param([(1, 2), (2, 4), (3, 1)], 0, [1, 1], id="grown and shrunk"),
+        pytest.param([(1, 2), (2, 3), (3, 1)], 1, [2, 2, 2], id="to a larger job"),
+        pytest.param([(1, 2), (1, 3), (2, 2)], 1, [1, 1, 1], id="to an update that only added"),
+        pytest.param([(1, 3), (1, 2), (2, 3)], 1, [1, 1], id="to an update that only removed"),
+        pytest.param([(1, 2), (2, 2, "/0"), (2, 2), (3, 2)], 1, [2, 1], id="to a canary"),
+        pytest.param([(1, 2), (2, 2, "/0"), (2, 2), (3, 2)], 2, [2, 2], id="to the rest after a canary"),
+        pytest.param([(1, 2), (2, 2), "revert {}"], 1, [2, 2], id="forward again"),
+        pytest.param([(1, 2), (2, 2), "add {}/0 1"], 0, [1, 1, 1], id="added since"),
+        pytest.param([(1, 3), (2, 3), "kill {}/2"], 0, [1, 1], id="killed since"),
+        pytest.param([(1, 3), "kill {}/2", (2, 3)], 0, [1, 1, 1], id="killed and back"),
+    ],
+)
+def test_to_returns_to_the_state_after_an_update(run, world, history, goal, expected):
+    for step in history:
+        ok(run("job", *step.format(KEY).split()) if isinstance(step, str) else deploy(run, *step))
+        world.turns()
+    command = ("job", "revert", KEY, "--to", list_ids(world)[goal])
+    assert ok(run(*command)).startswith(f"Returning to update {command[-1]}, which ")
+    assert versions(world) == dict(enumerate(expected))
+    made = list_ids(world)
+    assert ("is already as" in ok(run(*command)), list_ids(world)) == (True, made)
+
+
+def test_to_passes_over_unfinished_updates_and_never_goes_to_one(run, world, tmp_path):
+    ok(deploy(run, 1, 2))
+    world.fate = lambda task: "TASK_FAILED" if "sleep 2" in str(task["assignedTask"]["task"]) else "TASK_RUNNING"
+    assert deploy(run, 2, 2)[0] == 4
+    fail_update(run, world, tmp_path, 3)
+    run.write(seconds=4, instances=3)
+    ok(run("update", "start", KEY, "jobs.aurora"))
+    world.turns(3)
+    ok(run("update", "abort", KEY))
+    world.turns()
+    good, *others = list_ids(world)
+    for name, status in zip(others, ["ROLLED_BACK", "FAILED", "ABORTED"], strict=True):
+        code, out, err = run("job", "revert", KEY, "--to", name)
+        assert (code, out, f"is {status}, so the job has never" in err) == (6, "", True)
+    ok(run("job", "revert", KEY, "--to", good, "--dry-run"))
+    assert versions(world)[0] == 4
+    ok(run("job", "revert", KEY, "--to", good))
+    assert versions(world) == {0: 1, 1: 1}
+
+
+def test_to_refuses_an_update_of_another_job_and_a_forgotten_one(run, world):
+    ok(run("update", "start", KEY.replace("hello", "web"), "jobs.aurora"))
+    for version in (1, 2):
+        ok(deploy(run, version, 2))
+    others, forgotten, _latest = list_ids(world)
+    world.scheduler.updates.history.clear()
+    for name in (others, forgotten):
+        code, out, err = run("job", "revert", KEY, "--to", name)
+        assert (code, out, f"has no update {name}" in err) == (6, "", True)
+
+
+@pytest.mark.parametrize("forgotten", [False, True])
+@pytest.mark.parametrize("start", ["job create", "update start"])
+def test_to_does_not_reach_into_a_former_job(run, world, start, forgotten):
+    ok(deploy(run, 1, 2))
+    ok(run("job", "killall", KEY))
+    run.write(seconds=2)
+    ok(run(*start.split(), KEY, "jobs.aurora"))
+    world.turns()
+    ok(deploy(run, 3, 2))
+    for task in world.scheduler.tasks("KILLED") if forgotten else ():
+        world.scheduler.forget(task)
+    code, _out, err = run("job", "revert", KEY, "--to", list_ids(world)[0])
+    assert (code, "was created again after" in err, versions(world)) == (6, True, {0: 3, 1: 3})
+
+
 class Model:
     """The versions of four instances, and a copy of them from before the last release."""
 

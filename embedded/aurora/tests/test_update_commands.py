@@ -14,6 +14,42 @@ from test_scheduler import Memory, report
 run, world = test_commands.run, test_commands.world
 
 
+def test_list_shows_the_message_of_each_start(run, world, monkeypatch):
+    ok(run("update", "start", "--wait", KEY, "jobs.aurora"))
+    run.write(seconds=61)
+    ok(run("update", "start", "-m", "v2:\n{fix} \x1b[2J", KEY, "jobs.aurora"))
+    ok(run("update", "abort", "-m", "not this one", KEY))
+    _titles, second, first = ok(run("update", "list", KEY)).splitlines()
+    assert (second.endswith(r" v2: {fix} \x1b[2J"), len(first.split())) == (True, 6)
+    rows = json.loads(ok(run("update", "list", "example", "--write-json")))
+    assert [row["message"] for row in rows] == ["v2: {fix} \x1b[2J", ""]
+    monkeypatch.setattr("aurora.client.commands.updates.MOST_MESSAGES", 1)
+    _code, out, err = run("update", "list", KEY)
+    assert (len(out.splitlines()), "Only the latest 1 updates" in err) == (3, True)
+
+
+def test_diff_exits_with_1_for_each_kind_of_difference(run, world):
+    def diff(only="", **file):
+        run.write(**file)
+        plain, gate = (run("job", "diff", KEY + only, "jobs.aurora", *more) for more in ([], ["--exit-code"]))
+        assert plain == (0, *gate[1:])
+        return gate[0]
+
+    assert diff() == 1
+    ok(run("update", "start", "--wait", KEY, "jobs.aurora"))
+    assert [diff(), diff(seconds=61), diff(instances=3), diff(instances=1), diff("/0", instances=3)] == [0, 1, 1, 1, 0]
+    assert run("job", "diff", "--exit-code", KEY, "missing.aurora")[0] == 3
+
+
+def test_diff_exits_with_1_for_another_schedule(run, tmp_path):
+    file, key = tmp_path / "jobs.aurora", KEY.replace("hello", "once")
+    file.write_text(file.read_text().replace("max_task_failures=3", "cron_schedule='{{minute}} 0 1 1 *'"))
+    diff = ("job", "diff", "--exit-code", key, file, "--bind")
+    assert run(*diff, "minute=1")[0] == 1
+    ok(run("cron", "schedule", key, file, "--bind", "minute=1"))
+    assert [run(*diff, f"minute={minute}")[0] for minute in (1, 2)] == [0, 1]
+
+
 def test_update_goes_in_batches_and_follows(run, world, monkeypatch):
     run.write(instances=5)
     ok(run("job", "create", "--wait-until=RUNNING", KEY, "jobs.aurora"))
@@ -43,7 +79,7 @@ def test_update_goes_in_batches_and_follows(run, world, monkeypatch):
     assert "Current status: ROLLED_FORWARD, " in info
     assert "instances done: [0-" in info
     assert ok(run("update", "list", "example/www-data")).splitlines()[0].split() == [
-        "JOB", "UPDATE", "ID", "STATUS", "CREATED", "BY", "STARTED", "LAST", "MODIFIED",
+        "JOB", "UPDATE", "ID", "STATUS", "CREATED", "BY", "STARTED", "LAST", "MODIFIED", "MESSAGE",
     ]  # fmt: skip
     assert ok(run("update", "list", "example", "--status=active")) == ""
     assert ok(run("update", "list", "example", "--status=succeeded", "--user=somebody-else")) == ""

@@ -7,6 +7,7 @@ from collections.abc import Callable
 
 BAD_CONFIG, FAILED, BAD_COMMAND, BAD_PARAMETER, NETWORK, TIMEOUT, API_ERROR = 3, 4, 5, 6, 7, 9, 10
 UNKNOWN, AUTH, INTERRUPTED = 20, 30, 130
+DIFFERS = 1  # of `job diff --exit-code`, as git's
 
 
 class Exit(Exception):

@@ -15,8 +15,27 @@ REMEDY = "Deploy the version that you want with `aurora update start`"
 REVERT_ID = "aurora.cluster.revert_id"  # in the metadata of all updates of one revert
 
 
-def refuse(reason: str) -> NoReturn:
-    raise Exit(BAD_PARAMETER, f"{reason}. {REMEDY}")
+def refuse(reason: str, remedy: str = REMEDY) -> NoReturn:
+    raise Exit(BAD_PARAMETER, f"{reason}. {remedy}")
+
+
+def describe_update(summary: Update) -> str:
+    state = summary["state"]
+    end = "" if state["status"] == "ROLLED_FORWARD" else f" and which is {state['status']}"
+    started = moment(state["createdTimestampMs"])
+    return f"update {summary['key']['id']}, which {summary.get('user') or 'somebody'} started at {started}{end}"
+
+
+def describe_release(command: Command, config: Config) -> str:
+    """Name the latest update to this version. An update that was rolled back has left nothing."""
+    version = lines(config)
+    for found in updates.list_details(command, jobKey=command.job):
+        record = Record(found["update"])
+        if record.version == version and record.status != "ROLLED_BACK":
+            message = updates.read_message(found)
+            quoted = f' ("{message}")' if message else ""
+            return f"the release of {describe_update(record.update['summary'])}{quoted}"
+    return "a release whose update the scheduler does not know"
 
 
 def index_versions(instances: Instances) -> dict[int, list[str]]:
@@ -35,7 +54,8 @@ class Record:
         self.began, self.ended = summary["state"]["createdTimestampMs"], summary["state"]["lastModifiedTimestampMs"]
         self.revert = {item["key"]: item["value"] for item in summary.get("metadata") or []}.get(REVERT_ID)
         desired = instructions.get("desiredState")
-        self.version = lines(desired["task"]) if desired else None
+        self.config: Config = desired["task"] if desired else {}
+        self.version = lines(self.config) if desired else None
         self.wanted = {*members(desired)} if desired else set()
         self.former = {i: group["task"] for group in instructions.get("initialState", []) for i in members(group)}
         self.replaced, self.added = self.wanted & {*self.former}, self.wanted - {*self.former}
@@ -91,6 +111,7 @@ class History:
             if not task.get("ancestorId") and not any(one.began <= created(task) <= one.ended for one in records):
                 self.births[instance_of(task)] = created(task)
         born = self.births.get(0, 0)
+        self.remembered = {record.name for record in records}
         self.records = [record for record in records if record.began > born]
         if records and not self.records:
             refuse(f"{self.name} was created again at {moment(born)}, after its last update")
@@ -125,6 +146,46 @@ class History:
         others = {*past.instances} - record.added - self.list_added_since(record)
         return not record.former and max(record.added, default=0) < max(others, default=0)
 
+    def require_first_stage(self, oldest: Record, past: Past) -> None:
+        """A job begins with one version. So if some instances had the oldest update's version before it, a record is lost."""
+        alike = {i for i, version in index_versions(past.instances).items() if version == oldest.version}
+        if oldest.replaced and (early := alike - {*oldest.former} - past.newcomers):
+            refuse(
+                f"Instances {spans(early)} had the version of update {oldest.name} before it, as a canary has, "
+                "and the scheduler has forgotten what they ran until then"
+            )
+
+    def find_record(self, name: str) -> Record:
+        listing = f"To see its updates, run `aurora update list {self.name}`"
+        if name not in self.remembered:
+            refuse(
+                f"{self.name} has no update {name}: that is another job's, or the scheduler has forgotten it", listing
+            )
+        if not (record := next((record for record in self.records if record.name == name), None)):
+            refuse(f"{self.name} was created again after update {name}")
+        if not record.succeeded:
+            refuse(f"Update {name} is {record.status}, so the job has never reached its version", listing)
+        return record
+
+    def find_state_after(self, goal: Record, running: Instances) -> Instances:
+        """Return the instances as a successful update has left them, which may have changed only some."""
+        past, other_job = Past(running, set()), f"{self.name} was created again after update {goal.name}"
+        for record in self.records[: self.records.index(goal)]:
+            if record.status != "ROLLED_BACK":
+                past = self.undo(record, past)
+                if past.complete() == {}:
+                    refuse(other_job)
+        if not goal.can_explain(past.instances):
+            refuse(other_job)
+        own = dict.fromkeys(goal.wanted & {*running, *past.instances}, goal.config)
+        target = Past(past.instances | own, past.newcomers - {*own}).complete()
+        if target is None:
+            refuse(
+                f"The records do not say which version instances {spans(past.newcomers - {*own})} should get: they "
+                f"did not exist after update {goal.name}, and the other instances ran several versions"
+            )
+        return target
+
     def find_target(self, running: Instances) -> tuple[Instances, list[Update]]:
         """Return the latest state that differs from the present one and that no unfinished update left, and the updates since."""
         past, undone = Past(running, set()), list[Record]()
@@ -150,6 +211,9 @@ class History:
                 undone.append(record)
             elif not arrived:
                 tell(f"Skipping the later update {record.name}, which is {record.status} and has changed no version")
+        else:
+            if undone:
+                self.require_first_stage(undone[-1], past)
         if not past.differs_from(running):
             refuse(f"The scheduler remembers no successful update of {self.name} to undo")
         target = past.complete()

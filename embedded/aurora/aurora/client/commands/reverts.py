@@ -1,14 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`aurora job revert`: updates that return to the former good version, made from the scheduler's records of updates."""
+"""`aurora job revert`: updates that return to an earlier good version, made from the scheduler's records of updates."""
 
 import uuid
 from typing import Any
 
 from ..exit_codes import BAD_PARAMETER, Exit
 from . import updates
-from .command import Command, moment, spans
-from .history import REMEDY, REVERT_ID, Config, History, Instances, index_versions
-from .updates import Update, lines, members
+from .command import Command, spans
+from .history import REMEDY, REVERT_ID, Config, History, Instances, describe_update, index_versions
+from .updates import lines, members
 
 
 def group_changes(running: Instances, target: Instances) -> list[tuple[Config, list[int]]]:
@@ -25,7 +25,7 @@ def group_changes(running: Instances, target: Instances) -> list[tuple[Config, l
 
 
 def make_request(config: Config, instances: list[int], count: int, settings: dict[str, Any]) -> dict[str, Any]:
-    """Return a JobUpdateRequest with the settings of the update that is undone."""
+    """Return a JobUpdateRequest with the settings of an earlier update."""
     from ..job_files import describe  # here, because most commands need no job schema
 
     changed = {
@@ -36,35 +36,35 @@ def make_request(config: Config, instances: list[int], count: int, settings: dic
     return {"taskConfig": config, "instanceCount": count, "settings": settings | changed}
 
 
-def describe_update(summary: Update) -> str:
-    state = summary["state"]
-    end = "" if state["status"] == "ROLLED_FORWARD" else f" and which is {state['status']}"
-    started = moment(state["createdTimestampMs"])
-    return f"update {summary['key']['id']}, which {summary.get('user') or 'somebody'} started at {started}{end}"
-
-
 def revert(command: Command) -> None:
     summary = command.api.call("getConfigSummary", job=command.job).get("summary", {})
     running = {instance: group["config"] for group in summary.get("groups", []) for instance in members(group)}
     if not running:
         raise Exit(BAD_PARAMETER, f"{command.name} has no active tasks. {REMEDY}")
-    target, undone = History(command).find_target(running)
-    for update in undone:
-        print(f"Reverting {describe_update(update['summary'])}")
-    name, settings = undone[0]["summary"]["key"]["id"], undone[0]["instructions"]["settings"]
+    history = History(command)
+    if command.options.to:
+        goal = history.find_record(command.options.to)
+        target, model, message = history.find_state_after(goal, running), goal.update, f"Return to update {goal.name}"
+        print(f"Returning to {describe_update(model['summary'])}")
+    else:
+        target, undone = history.find_target(running)
+        model, message = undone[0], f"Revert of update {undone[0]['summary']['key']['id']}"
+        for update in undone:
+            print(f"Reverting {describe_update(update['summary'])}")
     # An update has one configuration, so a job that had several needs one update for each.
-    groups = group_changes(running, target)
+    groups, settings = group_changes(running, target), model["instructions"]["settings"]
+    if not groups:
+        print(f"Job {command.name} is already as that update has left it")
+        return
     requests = [make_request(config, instances, max(target) + 1, settings) for config, instances in groups]
     for request in requests:
-        for group in updates.show_change(command, request):
+        for group in updates.show_change(command, request)["update"]:
             print(f"update instances: {spans(members(group))}\nwith diff:\n")
             print(updates.differences(lines(group["config"]), lines(request["taskConfig"]), "former"), end="\n\n")
     if command.options.dry_run:
         return
     mark = {"key": REVERT_ID, "value": str(uuid.uuid4())}
     for request in requests:
-        if key := updates.begin(
-            command, {**request, "metadata": [mark]}, command.options.message or f"Revert of update {name}"
-        ):
+        if key := updates.begin(command, {**request, "metadata": [mark]}, command.options.message or message):
             updates.follow(command, key)
     print(f"Job {command.name} reverted successfully")

@@ -18,9 +18,11 @@ from ..copies import describe_copy
 from ..exit_codes import BAD_PARAMETER, FAILED, NETWORK, TIMEOUT, Exit, tell, wait
 from ..observers import Observer
 from . import failures
-from .command import ACTIVE, BRIEF, Command, Task, created, has_been, id_of, instance_of
+from .command import ACTIVE, BRIEF, Command, Task, created, has_been, id_of, instance_of, moment
+from .history import describe_release
 from .jobs import KILL_LIMIT, gone
 from .standard_input import REMEDY, InputWatch, refuse_data
+from .terminal import make_safe
 
 PAUSE = 0.5  # seconds between two requests for news
 PENDING_LIMIT = 120  # seconds
@@ -39,19 +41,33 @@ def read_words(command: Command) -> list[str]:
     return words
 
 
-def find_config(command: Command) -> dict[str, Any]:
-    """Return the TaskConfig to copy: a cron job's next one, the first instance's, or that of the task that ended last."""
+def find_config(command: Command) -> tuple[dict[str, Any], str]:
+    """Return the TaskConfig to copy, and words for it: a cron job's next one, the first instance's, or the last task's."""
     tasks = command.tasks()
     active = [task for task in tasks if task["status"] in ACTIVE]
     is_service = any(task["assignedTask"]["task"].get("isService") for task in active)
     if not is_service and (cron := command.find_cron()):
-        return cron["taskConfig"]
+        return cron["taskConfig"], "the release that is scheduled"
     chosen = min(active, key=lambda task: (task["status"] != "RUNNING", instance_of(task)), default=None)
     if chosen := chosen or max(tasks, key=created, default=None):
         for task in command.tasks(call="getTasksStatus", taskIds=[id_of(chosen)]):
-            return task["assignedTask"]["task"]
+            config = task["assignedTask"]["task"]
+            source = f"the task of instance {instance_of(task)} from {moment(created(task))}"
+            return config, f"{source}, with {describe_release(command, config)}" if config.get("isService") else source
     jobs = f"aurora job list {command.cluster}/{command.job['role']}"
-    raise Exit(BAD_PARAMETER, f"Job {command.name} has no task to copy. To see the jobs of its role, run `{jobs}`")
+    remedy = f"Name its file with --config. To see the jobs of its role, run `{jobs}`"
+    raise Exit(BAD_PARAMETER, f"Job {command.name} has no task to copy. {remedy}")
+
+
+def choose_config(command: Command) -> dict[str, Any]:
+    """Return the TaskConfig of the job file, or else the scheduler's, which may be older than the user thinks."""
+    if command.file:
+        return command.configuration(command.read())["taskConfig"]
+    if command.options.bind or command.file == "":
+        raise Exit(BAD_PARAMETER, "Nothing has been started: name the job file with --config, which --bind needs too")
+    config, source = find_config(command)
+    tell(make_safe(f"Copying {source}. For the code of a job file, add --config FILE"))
+    return config
 
 
 class Output:
@@ -199,13 +215,13 @@ class Run:
 
 
 def run(command: Command) -> None:
-    words = read_words(command)
-    description = describe_copy(find_config(command), words, command.options.kept)
-    refuse_data()  # after the questions to the scheduler, so that the writer of a pipe has had some time
-    command.job = description["key"]
-    command.name = "/".join([command.cluster, *(command.job[part] for part in KEY)])
     if not sys.stderr:  # the shell has closed it, and print would take stdout in its place
         sys.stderr = open(os.devnull, "w")  # noqa: SIM115 - until the program ends
+    words = read_words(command)
+    description = describe_copy(choose_config(command), words, command.options.kept)
+    refuse_data()
+    command.job = description["key"]
+    command.name = "/".join([command.cluster, *(command.job[part] for part in KEY)])
     for stream in (sys.stdout, sys.stderr):
         with contextlib.suppress(AttributeError):  # the shell has closed it
             stream.reconfigure(encoding="utf-8", errors="surrogateescape")  # type: ignore[union-attr]

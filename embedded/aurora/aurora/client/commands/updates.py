@@ -5,6 +5,7 @@ import difflib
 import json
 import os
 import subprocess
+import sys
 import tempfile
 import time
 import uuid
@@ -13,7 +14,7 @@ from typing import Any
 
 from ...common.states import KEY, TERMINAL
 from ...protocol.replies import is_ok, words
-from ..exit_codes import BAD_PARAMETER, FAILED, TIMEOUT, UNKNOWN, Exit, tell
+from ..exit_codes import BAD_PARAMETER, DIFFERS, FAILED, TIMEOUT, UNKNOWN, Exit, tell
 from ..job_files import same
 from ..watch_time import note_long_update, note_short_update
 from . import failures, stalls
@@ -27,9 +28,10 @@ PAUSED = ("ROLL_FORWARD_PAUSED", "ROLL_BACK_PAUSED")
 GOING = ("ROLLING_FORWARD", "ROLLING_BACK", *PAUSED, *BLOCKED)
 GROUPS = {"all": (*GOING, *ENDS), "active": GOING, "paused": PAUSED, "inactive": (*ENDS,), "blocked": BLOCKED}
 GROUPS |= {"succeeded": ("ROLLED_FORWARD",), "failed": ("ROLLED_BACK", "ERROR", "FAILED")}
-COLUMNS = "{job:47} {id:36} {status:19} {user:11} {started:19} {lastModified:19}"
+COLUMNS = "{job:47} {id:36} {status:19} {user:11} {started:19} {lastModified:19} {message}"
 TITLES = {"job": "JOB", "id": "UPDATE ID", "status": "STATUS", "user": "CREATED BY"}
-TITLES |= {"started": "STARTED", "lastModified": "LAST MODIFIED"}
+TITLES |= {"started": "STARTED", "lastModified": "LAST MODIFIED", "message": "MESSAGE"}
+MOST_MESSAGES = 100  # a message comes only with the whole record of its update, packed files included
 CLIENT_ID = "org.apache.aurora.client.update_id"
 DONE = {"pause": "Update has been paused.", "resume": "Update has been resumed.", "abort": "Update has been aborted."}
 DONE["rollback"] = "Update rollback has started."
@@ -57,14 +59,14 @@ def members(group: dict[str, Any]) -> list[int]:
     return [i for part in group["instances"] for i in range(part["first"], part["last"] + 1)]
 
 
-def show_change(command: Command, wanted: dict[str, Any]) -> list[dict[str, Any]]:
-    """Say which instances an update would touch; return the groups of those that it would change."""
+def show_change(command: Command, wanted: dict[str, Any]) -> dict[str, list[dict[str, Any]]]:
+    """Say which instances an update would touch; return the groups to add, remove and update."""
     change = command.api.call("getJobUpdateDiff", FAILED, request=wanted)
     print("This job update will:")
     for verb, title in (("add", "add"), ("remove", "remove"), ("unchanged", "not change")):
         if instances := [i for group in change.get(verb, []) for i in members(group)]:
             print(f"{title} instances: {spans(instances)}")
-    return sorted(change.get("update", []), key=members)
+    return {verb: sorted(change.get(verb, []), key=members) for verb in ("add", "remove", "update")}
 
 
 def lines(config: dict[str, Any]) -> list[str]:
@@ -94,8 +96,8 @@ def cron_lines(job: dict[str, Any]) -> list[str]:
     return [*json.dumps(about, indent=2).splitlines(), *lines(job["taskConfig"])]
 
 
-def diff_cron(command: Command, loaded: Any, key: dict[str, str]) -> None:
-    """Compare with the scheduler's template, because getJobUpdateDiff refuses cron jobs."""
+def diff_cron(command: Command, loaded: Any, key: dict[str, str]) -> bool:
+    """Return whether it differs from the scheduler's template. getJobUpdateDiff refuses cron jobs."""
     made = command.describe_cron(loaded)
     old = next((job for job in command.crons(key["role"]) if job["key"] == key), None)
     config = same.kept({**made["taskConfig"], "job": key}, [old["taskConfig"]] if old else [])
@@ -109,6 +111,20 @@ def diff_cron(command: Command, loaded: Any, key: dict[str, str]) -> None:
         print("not change it")
     else:
         print(f"change it from its next run\nwith diff:\n\n{differences(cron_lines(old), new, str(command.file))}")
+    return not old or cron_lines(old) != new
+
+
+def diff_instances(command: Command, loaded: Any, key: dict[str, str]) -> bool:
+    """Return whether an update would touch an instance."""
+    wanted = request(command, loaded, key)
+    job = {"key": key, "owner": wanted["taskConfig"]["owner"], "instanceCount": wanted["instanceCount"]}
+    description = {**job, "taskConfig": wanted["taskConfig"]}
+    local = command.api.call("populateJobConfig", FAILED, description=description)["taskConfig"]
+    change = show_change(command, wanted)
+    for group in change["update"]:
+        print(f"update instances: {spans(members(group))}\nwith diff:\n")
+        print(differences(lines(group["config"]), lines(local), str(command.file)), end="\n\n")
+    return any(change.values())
 
 
 def diff(command: Command) -> None:
@@ -116,16 +132,9 @@ def diff(command: Command) -> None:
     if command.options.source:
         command.cluster, key, _none = parse(command.options.source, instances=False)
     loaded = command.read()
-    if "cron_schedule" in loaded.data:
-        diff_cron(command, loaded, key)
-        return
-    wanted = request(command, loaded, key)
-    job = {"key": key, "owner": wanted["taskConfig"]["owner"], "instanceCount": wanted["instanceCount"]}
-    description = {**job, "taskConfig": wanted["taskConfig"]}
-    local = command.api.call("populateJobConfig", FAILED, description=description)["taskConfig"]
-    for group in show_change(command, wanted):
-        print(f"update instances: {spans(members(group))}\nwith diff:\n")
-        print(differences(lines(group["config"]), lines(local), str(command.file)), end="\n\n")
+    compare = diff_cron if "cron_schedule" in loaded.data else diff_instances
+    if compare(command, loaded, key) and command.options.exit_code:
+        sys.exit(DIFFERS)
 
 
 # --- updates ---------------------------------------------------------------------------------------------------------
@@ -133,6 +142,17 @@ def diff(command: Command) -> None:
 
 def summaries(command: Command, **query: Any) -> list[Update]:
     return command.api.call("getJobUpdateSummaries", jobUpdateQuery=query).get("updateSummaries", [])
+
+
+def list_details(command: Command, **query: Any) -> list[Update]:
+    """Return the JobUpdateDetails of the latest updates that match, the youngest first."""
+    return command.api.call("getJobUpdateDetails", query={**query, "limit": MOST_MESSAGES}).get("detailsList", [])
+
+
+def read_message(found: Update) -> str:
+    """Return the message with which an update was started, in one line."""
+    first: Update = min(found["updateEvents"], key=lambda event: event["timestampMs"], default={})
+    return " ".join((first.get("message") or "").split())
 
 
 def key_of(command: Command) -> dict[str, Any]:
@@ -154,7 +174,7 @@ def start(command: Command) -> None:
         tell(f"WARNING: {note}")
     if command.options.strict and (absent := {*(command.instances or ())} - {*command.active()}):
         tell(f"Instances {spans(absent)} are not active. --strict does not stop an update, as in Apache's client")
-    for group in show_change(command, wanted):
+    for group in show_change(command, wanted)["update"]:
         print(f"update instances: {spans(members(group))}")
     key = begin(command, wanted, command.options.message, loaded)
     for note in note_long_update(loaded.data) if key else ():
@@ -315,12 +335,19 @@ def list_(command: Command) -> None:
         query["jobKey"] = dict(zip(KEY, command.parts, strict=True))
     elif command.parts:
         query["role"] = command.parts[0]
-    found = summaries(command, **{name: value for name, value in query.items() if value})
+    query = {name: value for name, value in query.items() if value}
+    found = summaries(command, **query)
     rows = [summary(command, u) for u in found if command.parts[1:2] in ([], [u["key"]["job"]["environment"]])]
+    messages = {one["update"]["summary"]["key"]["id"]: read_message(one) for one in list_details(command, **query)}
+    for row in rows:
+        row["message"] = messages.get(row["id"])
     if command.options.write_json:
         print(json.dumps(rows, indent=2))
     elif rows:
-        print(*map(COLUMNS.format_map, [TITLES, *rows]), sep="\n")
+        for row in (TITLES, *rows):
+            print(COLUMNS.format_map({**row, "message": row["message"] or ""}).rstrip())
+        if len(found) > MOST_MESSAGES:
+            tell(f"Only the latest {MOST_MESSAGES} updates show their messages. For the others, name a job")
 
 
 def details(command: Command, key: dict[str, Any]) -> dict[str, Any]:
