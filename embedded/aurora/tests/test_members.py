@@ -200,7 +200,6 @@ def test_run_has_the_code_and_the_secrets_but_no_other_process(site):
     assert run(site, "--", "sh", "-c", script) == (42, b"www-data\nnote\npacked\ngrain\n", "oops\n")
 
 
-@pytest.mark.slow
 def test_run_takes_the_code_of_a_job_file(site):
     key = f"{ROLE}/prod/nightly"
     ok(site.aurora("cron", "deschedule", key))
