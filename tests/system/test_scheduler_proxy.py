@@ -32,6 +32,9 @@ class Scheduler(http.server.BaseHTTPRequestHandler):
         self.answer(b"%d" % len(self.rfile.read(int(self.headers["Content-Length"]))))
 
     def do_GET(self):
+        if self.path == "/forwarded":
+            self.answer(self.headers["X-Forwarded-Proto"].encode())
+            return
         self.answer(bytes(LARGE if self.path == "/large" else 100_000))
 
     def answer(self, body):
@@ -81,6 +84,11 @@ def client(port):
     context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
     with contextlib.closing(http.client.HTTPSConnection("127.0.0.1", port, timeout=60, context=context)) as connection:
         yield connection
+
+
+def test_the_scheduler_learns_that_a_request_came_with_tls(client):
+    client.request("GET", "/forwarded")
+    assert client.getresponse().read() == b"https"
 
 
 def test_a_large_call_needs_no_file(client):

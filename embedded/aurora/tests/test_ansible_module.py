@@ -10,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 from types import SimpleNamespace
 
 import pytest
-from aurora.scheduler import flags
+from aurora.scheduler import flags, security
 from conftest import REPO, until, words
 from test_commands import World
 from test_scheduler import Memory, report
@@ -79,6 +79,17 @@ def run(installed, world, tmp_path):
         return json.loads(done.stdout)
 
     return call
+
+
+@pytest.mark.beyond_core
+def test_a_hidden_job_is_not_deployed(run, world, tmp_path):
+    run()
+    (tmp_path / "shiro.ini").write_text("[users]\nbob = secret\n")
+    (tmp_path / ".netrc").write_text("default login bob password secret\n")
+    world.program.realm = realm = security.Realm(tmp_path / "shiro.ini")
+    realm.closes_reading = realm.hides_other_roles = True
+    assert "hidden from your login" in run(state="updated", bind={"seconds": "61"})["msg"]
+    assert [task["status"] for task in run(state="absent", content=None, check=True)["tasks"]] == ["RUNNING"] * 2
 
 
 def test_life_of_a_job(run):

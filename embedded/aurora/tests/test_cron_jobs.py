@@ -5,7 +5,7 @@ import datetime
 from types import SimpleNamespace
 
 import pytest
-from aurora.scheduler import calls, cron, pages
+from aurora.scheduler import calls, cron, hiding, pages
 from served import refusal
 from test_quotas import make_cron, make_job, ok
 from test_scheduler import report
@@ -119,7 +119,7 @@ def test_the_page_has_only_the_latest_runs(server, monkeypatch):
         report(server.scheduler, "TASK_FINISHED", "RUNNING")
     for run, task in enumerate(server.scheduler.tasks("FINISHED", job=NIGHT)):
         task["taskEvents"][-1]["timestamp"] = run
-    shown = pages.job(server.scheduler, ["www-data", "prod", "night"])
+    shown = pages.job(server.scheduler, ["www-data", "prod", "night"], hiding.hide_nothing)
     assert ([task["taskEvents"][-1]["timestamp"] for task in shown["ended"]], shown["ended_count"]) == ([2, 1], 3)
 
 

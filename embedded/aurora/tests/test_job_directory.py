@@ -13,7 +13,7 @@ from aurora.scheduler import flags, security
 from conftest import REPO, words
 from run_ansible import run_ansible
 from test_commands import World
-from test_scheduler import Memory
+from test_scheduler import SERVICE, Memory
 
 JOB = """
 run = Process(name='run', cmdline='sleep {seconds} # {{{{version}}}}')
@@ -78,6 +78,18 @@ def play(installed, world, tmp_path):
 
     run.write, run.directory = write, tmp_path / "jobs"
     return run
+
+
+@pytest.mark.beyond_core
+def test_a_hidden_job_is_listed_and_not_deployed(play, world):
+    play.write("web")
+    for name in ("web", "other"):
+        world.scheduler.create({**SERVICE, "job": {**SERVICE["job"], "name": name}}, 1)
+    realm = world.program.realm
+    realm.closes_reading = realm.hides_other_roles = True
+    realm.permissions["ann"] = []
+    code, said = play()
+    assert (code != 0, "hidden from your login" in said, "not in any job file" in said) == (True, True, True), said
 
 
 def test_a_plan_is_shown_and_then_carried_out(play, world, tmp_path):

@@ -137,7 +137,9 @@ def test_reading_needs_a_login():
         assert request(name, "/api", b" " * 20_000_000)[0] == 401  # more than the sockets can hold
         assert {request(name, page)[0] for page in ("/health", "/vars", "/vars.json")} == {200}
     login = {"Authorization": "Basic " + base64.b64encode(f"{MEMBER}:password-of-{MEMBER}".encode()).decode()}
-    assert request(leader(), "/state", **login)[0] == 200
+    assert [request(leader(), page, **login)[0] for page in ("/cron", "/state", "/structdump")] == [200, 403, 403]
+    assert request(leader(), "/scheduler", Accept="text/html")[0] == 403  # with a link to the proxy
+    assert [b"system_env_" in request(leader(), "/vars", **who)[1] for who in ({}, login)] == [False, True]
     assert [request(leader(), "/apibeta/getJobs", b"{}", **who)[0] for who in ({}, login)] == [401, 200]
     assert request(leader(), "/apibeta/getJobs", b"{}", **login, Origin="https://example.org")[0] == 415
 

@@ -13,6 +13,7 @@ from ..protocol import wire
 from ..protocol.replies import content, is_ok, is_transient, words
 from .clusters import clusters, connect, describe_login, find_scheduler, follow_redirect, homes
 from .exit_codes import API_ERROR, AUTH, NETWORK, TIMEOUT, Exit, tell
+from .hidden import refuse_hidden
 
 # Seconds: for a scheduler to be found; for one that has answered, or is not ready, to answer again; for one answer.
 FIND, RETURN, ANSWER = 30, 600, 120
@@ -83,6 +84,7 @@ class Api:
 
     def request(self, name: str, **arguments: Any) -> dict[str, Any]:
         """Return the scheduler's Response. Raises Exit where there is none in time."""
+        refuse_hidden(arguments)
         body = wire.pack(wire.Message(name, wire.CALL, 0, arguments))
         begun, attempts, told = time.monotonic(), 0, ""
         while True:

@@ -13,6 +13,7 @@ from ..common.archive_command import COMMAND
 from ..common.copies import MARK, PROCESS
 from ..common.packed_command import PACKED
 from .exit_codes import BAD_PARAMETER, Exit
+from .hidden import refuse_hidden
 from .user import describe_owner
 
 Plain = dict[str, Any]
@@ -71,6 +72,7 @@ def copy_task(task: Plain, is_service: bool, words: list[str], wanted: list[str]
 
 def describe_copy(config: Plain, words: list[str], wanted: list[str]) -> Plain:
     """Return the JobConfiguration of a copy of a task. wanted are the names of the processes to keep."""
+    refuse_hidden(config)
     executor = config.get("executorConfig") or {}
     try:
         job = json.loads(executor["data"])

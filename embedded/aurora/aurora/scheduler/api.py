@@ -5,13 +5,14 @@ import collections
 import contextlib
 import json
 import logging
+import re
 
 from .. import VERSION
 from ..common import web
 from ..common.states import ACTIVE, TERMINAL
 from ..protocol import structures, wire
-from . import calls, configs, maintenance, pages, store
-from .tasks import KEY, MALFORMED, Refused, job_of, matching, path_of
+from . import calls, configs, hiding, maintenance, pages, store
+from .tasks import MALFORMED, Refused, job_of, matching, path_of
 
 log = logging.getLogger("api")
 STATES = ("IDLE", "PREPARING_STORAGE", "STORAGE_PREPARED", "LEADER_AWAITING_REGISTRATION", "ACTIVE", "DEAD")
@@ -20,7 +21,12 @@ FORMS = {wire.BINARY: wire.BINARY, "application/x-thrift": wire.JSON, "applicati
 FORMS |= {wire.JSON: wire.JSON, f"{wire.JSON};charset=utf-8": wire.JSON}
 LED = ("scheduler", "agents", "api", "apibeta", "maintenance", "pendingtasks", "tiers")  # what only the leader answers
 OPEN = ("health", "leaderhealth", "vars", "vars.json")  # these never need a login, as with the guard of upstream
+FORWARDED = ("X-Forwarded-Proto", "X-Forwarded-For")  # our proxy sets the first, and most others set one of them
 UNKNOWN_CALL, BROKEN = 1, 7  # Thrift's numbers for what is wrong with a message
+
+
+class Forbidden(Exception):
+    """The login lacks a permission. The message begins with the login."""
 
 
 def find(scheduler, query):
@@ -60,13 +66,14 @@ CALLS = {
 
 class Api(web.Handler):
     program = None  # set by the program that serves
+    login = ""  # of the request, where reading needs one
     home, templates = "scheduler", web.templates(__package__)
     templates.globals |= {"describe_event": pages.describe_event, "split_advice": pages.split_advice}
 
     def check(self, head):
         program = self.program
         if program.realm and program.realm.closes_reading and head not in OPEN:
-            self.user()
+            self.login = self.user()
         alone = head == "api" and self.headers.get("Bypass-Leader-Redirect", "").lower() == "true"
         if head in LED and program.state != "ACTIVE" and not alone:
             leader = program.leader()
@@ -99,9 +106,32 @@ class Api(web.Handler):
     def user(self):
         """Who asks, of those whom the scheduler knows."""
         if not (user := self.program.realm.user(self.headers.get("Authorization"))):
+            if link := self.link_to_proxy():
+                raise web.Problem(403, "This port is not encrypted, so log in at the port with TLS", link)
             text = "Not authenticated: add credentials to ~/.netrc for a user defined in the scheduler's -shiro_ini_path file"
             raise web.Problem(401, text, **{"WWW-Authenticate": 'Basic realm="Apache Aurora Scheduler"'})
         return user
+
+    def link_to_proxy(self) -> str | None:
+        """Return this page's address with TLS, if a browser has asked for it without a proxy."""
+        port, forwarded = self.program.realm.tls_port, any(name in self.headers for name in FORWARDED)
+        if not port or forwarded or self.command != "GET" or not self.is_browser():
+            return None
+        host = re.sub(r":\d*$", "", self.headers.get("Host", "")) or self.program.flags.hostname
+        return f"https://{host}:{port}{self.path}"
+
+    def authorize(self, call: str, arguments: dict) -> str | None:
+        """Return the login of a call. As upstream, reading takes no permission, but fails with a wrong password."""
+        needed = calls.permission(call, arguments)
+        if not (self.program.realm and (needed or self.headers.get("Authorization"))):
+            return None
+        user = self.user()
+        if needed and not self.program.realm.permits(user, needed):
+            raise Forbidden(f"{user} lacks permission {':'.join(needed)}")
+        return user
+
+    def make_hider(self) -> hiding.Hide:
+        return hiding.make_hider(self.program.realm, self.login)
 
     # --- Aurora's calls ----------------------------------------------------------------------------------------------
 
@@ -138,30 +168,15 @@ class Api(web.Handler):
             )
 
     def respond(self, call):
-        """As upstream, reading takes no permission, but fails with a wrong password; a change takes the permission to make it."""
-        needed, user = calls.permission(call.name, call.values), None
-        if self.program.realm and (needed or self.headers.get("Authorization")):
-            user = self.user()
-            if needed and not self.program.realm.permits(user, needed):
-                return calls.response("AUTH_FAILED", f"Subject {user} lacks permission {':'.join(needed)}")
+        try:
+            user = self.authorize(call.name, call.values)
+        except Forbidden as error:
+            return calls.response("AUTH_FAILED", f"Subject {error}")
         if self.program.state != "ACTIVE":
             return calls.response("ERROR_TRANSIENT", "Storage is not READY: this scheduler is not the leader")
-        return calls.answer(self.program.scheduler, call.name, call.values, user)
+        return self.make_hider()(calls.answer(self.program.scheduler, call.name, call.values, user))
 
     # --- the calls of /apibeta ---------------------------------------------------------------------------------------
-
-    def authorize(self, call, arguments):
-        """Reading takes no permission; who wants a change needs the permission to make it in all jobs or this job. Returns the login."""
-        if not self.program.realm or call.startswith("get"):
-            return None
-        user = self.user()
-        wanted = ["thrift.AuroraAdmin" if call in ADMIN else "thrift.AuroraSchedulerManager", call]
-        if call not in ADMIN:
-            job = arguments["job"] if "job" in arguments else arguments["description"]["taskConfig"]["job"]
-            wanted += [job[part] for part in KEY if part in job]
-        if not self.program.realm.permits(user, wanted):
-            raise web.Problem(403, f"User {user} lacks permission {':'.join(wanted)}")
-        return user
 
     def post_apibeta(self, parts):
         # A page of another site cannot post this type without the browser asking first.
@@ -173,7 +188,9 @@ class Api(web.Handler):
             arguments = json.loads(self.body or b"{}")
             arguments = calls.sign_call(parts[0], arguments, self.authorize(parts[0], arguments))
             with contextlib.nullcontext() if parts[0] in calls.UNLOCKED else self.program.scheduler.changing():
-                answer = call(self.program.scheduler, **arguments)
+                answer = self.make_hider()(call(self.program.scheduler, **arguments))
+        except Forbidden as error:
+            raise web.Problem(403, f"User {error}") from error
         except (Refused, OSError) as error:
             raise web.Problem(400, str(error)) from error
         except MALFORMED as error:
@@ -186,7 +203,7 @@ class Api(web.Handler):
         """All jobs, those of a role or environment, one job, or one of its updates, by the length of the path."""
         cluster = self.program.flags.cluster_name
         with self.program.scheduler.lock:
-            template, shown = pages.find(self.program.scheduler, where)
+            template, shown = pages.find(self.program.scheduler, where, self.make_hider())
         if shown:
             return self.send_page(template, cluster=cluster, where=where[:3], **shown)
         if where[0] == cluster:  # a key as the client takes it

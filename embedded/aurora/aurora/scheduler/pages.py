@@ -7,10 +7,12 @@ import re
 import urllib.parse
 from typing import Any
 
+from ..common.hidden import MARKER, MESSAGE
 from ..common.reasons import OUT_OF_MEMORY, summarize_reason
 from ..common.states import ACTIVE, TERMINAL
 from . import maintenance, offers, quota
 from .configs import AS_AURORA
+from .hiding import Hide
 from .job_states import find_failure, has_quit, has_succeeded, judge_job, read_last_time
 from .tasks import MALFORMED, job_of, path_of
 from .updates import GOING
@@ -29,21 +31,20 @@ def locate(where: list[str]) -> str:
     return urllib.parse.quote("/".join(["/scheduler", *where]), errors="surrogateescape")
 
 
-def find(scheduler: Any, where: list[str]) -> tuple[str, Fields | None]:
+def find(scheduler: Any, where: list[str], hide: Hide) -> tuple[str, Fields | None]:
     """Return the template for a path below /scheduler, and what it shows, or None if there is no such thing."""
     if len(where) > 3 and where[3:] != ["update"]:
-        return "update.html", update(scheduler, where[:3], "/".join(where[3:]).removeprefix("update/"))
-    template, shown = (
-        ("jobs.html", jobs(scheduler, where)) if len(where) < 3 else ("job.html", job(scheduler, where[:3]))
-    )
+        return "update.html", update(scheduler, where[:3], "/".join(where[3:]).removeprefix("update/"), hide)
+    template, describe = ("jobs.html", jobs) if len(where) < 3 else ("job.html", job)
+    shown = describe(scheduler, where[:3], hide)
     parts = ["jobs", "active", "ended", "updates_of", "crons", *(["quotas"] if len(where) == 1 else [])]
     return template, shown if not where or any(shown.get(part) for part in parts) else None
 
 
-def updates(scheduler, where):
+def updates(scheduler, where, hide):
     """Those of what is at [role, environment, name] or a part of it, the latest first. Only a job has its earlier ones."""
     query = dict(zip(("role", "environment", "name"), where, strict=False))
-    return [describe_update(update) for update in scheduler.updates.find(query, earlier=len(where) == 3)]
+    return [describe_update(update) for update in hide(scheduler.updates.find(query, earlier=len(where) == 3))]
 
 
 def describe_update(update: Fields) -> Fields:
@@ -70,15 +71,15 @@ def list_quotas(scheduler: Any, where: list[str]) -> dict[str, list[tuple[str, f
     return found
 
 
-def jobs(scheduler, where):
+def jobs(scheduler, where, hide):
     """The state of each job, those in trouble first, and counts for each role."""
-    crons, updates_of = list_crons(scheduler, where), updates(scheduler, where)
+    crons, updates_of = hide(list_crons(scheduler, where)), updates(scheduler, where, hide)
     latest = {update["path"]: [update] for update in updates_of}
     tasks = collections.defaultdict(list, {cron["path"]: [] for cron in crons})
     tasks.update({update["path"]: [] for update in updates_of if update["going"]})
     for task in scheduler.store.tasks.values():
         if is_within(path := path_of(job_of(task)), where):
-            tasks[path].append(task)
+            tasks[path].append(hide(task))
     states = {path: judge_job(found, latest.get(path, []), scheduler.reasons) for path, found in sorted(tasks.items())}
     roles = collections.defaultdict(collections.Counter)
     for path, state in states.items():
@@ -106,8 +107,9 @@ def select_latest(tasks: list[Fields]) -> list[Fields]:
     return [task for task in tasks if task["assignedTask"]["taskId"] in names]
 
 
-def job(scheduler, where):
-    tasks, crons, updates_of = list_tasks(scheduler, where), list_crons(scheduler, where), updates(scheduler, where)
+def job(scheduler, where, hide):
+    tasks, crons = hide(list_tasks(scheduler, where)), hide(list_crons(scheduler, where))
+    updates_of = updates(scheduler, where, hide)
     active, ended = ([task for task in tasks if task["status"] in states] for states in (ACTIVE, TERMINAL))
     configs = {task["assignedTask"]["instanceId"]: task["assignedTask"]["task"] for task in reversed(active or ended)}
     if crons and not active:
@@ -144,14 +146,14 @@ def describe_event(task: Fields, event: Fields) -> str:
     return summarize_reason({**task, "taskEvents": [event]}) if OUT_OF_MEMORY.match(message) else message
 
 
-def update(scheduler: Any, where: list[str], update_id: str) -> Fields | None:
+def update(scheduler: Any, where: list[str], update_id: str, hide: Hide) -> Fields | None:
     """Return what the page of an update shows, or None if the job does not have it."""
-    if not (found := next((one for one in updates(scheduler, where) if one["id"] == update_id), None)):
+    if not (found := next((one for one in updates(scheduler, where, hide) if one["id"] == update_id), None)):
         return None
     configurations = [describe_config(config, instances, "Before: instances") for instances, config in found["before"]]
     if new := [instance for instance in found["instances"] if instance not in found["remove"]]:
         configurations.append(describe_config(found["config"], new, "After: instances"))
-    tasks = [task for task in list_tasks(scheduler, where) if task.get("update") == update_id]
+    tasks = [task for task in hide(list_tasks(scheduler, where)) if task.get("update") == update_id]
     crashed = [task for task in reversed(tasks) if task["status"] == "FAILED" or has_quit(task)]
     shown = {"tasks": tasks, "failed": {task["assignedTask"]["instanceId"]: task for task in crashed}}
     return {"update": found, "reasons": scheduler.reasons, "configurations": configurations, **shown}
@@ -170,7 +172,7 @@ def describe_config(config: Fields, instances: list[int], heading: str = "Instan
         shown["executorConfig"] = data = json.loads(data)
         commands = [[f"Process {process['name']}", process.pop("cmdline")] for process in data["task"]["processes"]]
     except MALFORMED:
-        commands = [["Executor data", str(data)]]
+        commands = [["Executor data", MESSAGE if config["executorConfig"]["data"] == MARKER else str(data)]]
     title = f"{heading} {', '.join(map(str, instances[:20]))}{' …' if instances[20:] else ''}"
     facts = [*commands, ["Resources", describe_resources(config)]]
     return {"title": title, "facts": facts, "json": json.dumps(shown, indent=1)}

@@ -3,6 +3,7 @@
 
 from typing import Any
 
+from ...common.hidden import has_marker
 from ...common.states import KEY, TERMINAL
 from ..deploy import runs
 from ..exit_codes import FAILED, Exit, tell
@@ -46,6 +47,9 @@ def refuse_missing(name: str, tasks: list[Task], awaited: Job | None) -> None:
 
 def warn_about_version(command: Command, name: str, tasks: list[Task], awaited: Job | None) -> None:
     """The scheduler forgets ended tasks, so their absence proves nothing."""
+    if has_marker(tasks):
+        tell(f"WARNING: {name} is in `after`, but its version cannot be checked, because it is hidden from your login")
+        return
     if tasks and not awaited:
         since = f"{name} is in `after`, and has not run since {moment(created(tasks[0]))}"
         unknown = "Its version cannot be checked, nor its number of instances"

@@ -15,6 +15,7 @@ from typing import Any
 from ...common.states import KEY, TERMINAL
 from ...protocol.replies import is_ok, words
 from ..exit_codes import BAD_PARAMETER, DIFFERS, FAILED, TIMEOUT, UNKNOWN, Exit, tell
+from ..hidden import refuse_hidden
 from ..job_files import same
 from ..watch_time import note_long_update, note_short_update
 from . import failures, stalls
@@ -71,6 +72,7 @@ def show_change(command: Command, wanted: dict[str, Any]) -> dict[str, list[dict
 
 def lines(config: dict[str, Any]) -> list[str]:
     """A task's configuration as text that can be compared, whatever the order of its sets."""
+    refuse_hidden(config)
     shown = {name: value for name, value in config.items() if name != "owner"}
     for name in ("constraints", "metadata", "resources", "mesosFetcherUris"):
         shown[name] = sorted(shown.get(name) or [], key=str)

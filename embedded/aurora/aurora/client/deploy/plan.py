@@ -21,6 +21,7 @@ from ..commands.command import ACTIVE, id_of, instance_of, last_event
 from ..commands.quota import amounts
 from ..commands.updates import GOING
 from ..exit_codes import INTERRUPTED, Exit
+from ..hidden import refuse_hidden
 from ..job_files import describe, same
 from . import compare, health, order, quota_use, refusals, runs
 from .run_store import RunStore
@@ -186,8 +187,9 @@ class Cluster:
         """Return what the scheduler makes of a job, or why it takes it not. Nothing is created."""
         data = describe.with_tier(job["data"], tiers)
         try:
+            refuse_hidden(running)
             made = describe.configuration(data, job["ports"], clusters().get(self.name, {}).get("images"))
-        except describe.JobError as error:
+        except (describe.JobError, Exit) as error:
             return compare.Wanted({"taskConfig": {"isService": data["service"]}}, {}, str(error))
         made["taskConfig"] = same.kept(made["taskConfig"], running)
         made = {name: value for name, value in made.items() if value is not None}
