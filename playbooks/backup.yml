@@ -5,6 +5,9 @@
   vars:
     _run_why: Backups are taken from the leaders, and any machine may be a leader.
 
+- name: Write no secrets
+  ansible.builtin.import_playbook: plays/begin_reading.yml
+
 - name: Wait for the cluster lock, on request
   ansible.builtin.import_playbook: plays/await_lock.yml
 
@@ -72,3 +75,6 @@
 
     - name: Unlock the cluster
       ansible.builtin.import_tasks: plays/tasks/release_lock.yml
+
+- name: Let later plays write secrets
+  ansible.builtin.import_playbook: plays/end_reading.yml

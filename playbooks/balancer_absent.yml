@@ -1,6 +1,9 @@
 ---
 # Removes the load balancer from all machines, or from those of --limit. The package of HAProxy stays.
 # Take the machines out of the group cluster_balancer too, because aurora.cluster.site would install the balancer again.
+- name: Write no secrets
+  ansible.builtin.import_playbook: plays/begin_reading.yml
+
 - name: Check that the inventory has machines
   ansible.builtin.import_playbook: plays/require_hosts.yml
 
@@ -35,3 +38,6 @@
 
     - name: Unlock the cluster
       ansible.builtin.import_tasks: plays/tasks/release_lock.yml
+
+- name: Let later plays write secrets
+  ansible.builtin.import_playbook: plays/end_reading.yml

@@ -1,5 +1,8 @@
 ---
 # Changes nothing on the machines. Writes the settings for Aurora's clients on a computer outside the cluster; docs/teams.md.
+- name: Write no secrets
+  ansible.builtin.import_playbook: plays/begin_reading.yml
+
 - name: Check that the inventory has machines
   ansible.builtin.import_playbook: plays/require_hosts.yml
 
@@ -18,3 +21,6 @@
       ansible.builtin.include_role:
         name: aurora.cluster.devtools
         tasks_from: _client_settings
+
+- name: Let later plays write secrets
+  ansible.builtin.import_playbook: plays/end_reading.yml

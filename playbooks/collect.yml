@@ -1,5 +1,8 @@
 ---
 # Changes nothing on the machines. Writes one archive on the controller, for a person who helps from afar.
+- name: Write no secrets
+  ansible.builtin.import_playbook: plays/begin_reading.yml
+
 - name: Check that the inventory has machines
   ansible.builtin.import_playbook: plays/require_hosts.yml
 
@@ -128,3 +131,6 @@
         __silent: "{{ hostvars | aurora.cluster._unreachable_hosts }}"
       when: __silent | length > 0
       run_once: true
+
+- name: Let later plays write secrets
+  ansible.builtin.import_playbook: plays/end_reading.yml

@@ -62,8 +62,14 @@
 - name: Wait for the cluster lock, on request
   ansible.builtin.import_playbook: plays/await_lock.yml
 
+- name: Write no secrets
+  ansible.builtin.import_playbook: plays/begin_reading.yml
+
 - name: Query every machine
   ansible.builtin.import_playbook: plays/gather_status.yml
+
+- name: Let later plays write secrets
+  ansible.builtin.import_playbook: plays/end_reading.yml
 
 - name: Check that the cluster is healthy
   hosts: localhost,all

@@ -1,5 +1,8 @@
 ---
 # Brings the machines' firewall to the wanted state, as every playbook does that writes the hosts files, and takes it away where firewall_enabled is false.
+- name: Write no secrets
+  ansible.builtin.import_playbook: plays/begin_reading.yml
+
 - name: Check that the inventory has machines
   ansible.builtin.import_playbook: plays/require_hosts.yml
 
@@ -29,3 +32,6 @@
       # Without a loop, Ansible would give all machines the entry point of the first.
       loop: ["{{ 'main' if 'firewall_enabled' | aurora.cluster._read else 'absent' }}"]
       loop_control: {loop_var: __entry_point}
+
+- name: Let later plays write secrets
+  ansible.builtin.import_playbook: plays/end_reading.yml

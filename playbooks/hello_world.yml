@@ -1,4 +1,7 @@
 ---
+- name: Write no secrets
+  ansible.builtin.import_playbook: plays/begin_reading.yml
+
 - name: Check that the inventory has machines
   ansible.builtin.import_playbook: plays/require_hosts.yml
 
@@ -142,3 +145,6 @@
               - "{{ __cluster }}/{{ __route.job }} answers from {{ __web.tasks | length }} instance{{ 's' if __web.tasks | length > 1 else '' }} at
                 {{ (hostvars | aurora.cluster._describe_routes(groups, __routed.healthy))[__route.name].address }}"
           when: not ansible_check_mode
+
+- name: Let later plays write secrets
+  ansible.builtin.import_playbook: plays/end_reading.yml

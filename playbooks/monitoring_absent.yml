@@ -1,6 +1,9 @@
 ---
 # Removes what aurora.cluster.monitoring installed, except Prometheus' package and data. If the inventory has the group cluster_monitoring, empty it first:
 # aurora.cluster.site would install the monitoring again.
+- name: Write no secrets
+  ansible.builtin.import_playbook: plays/begin_reading.yml
+
 - name: Check that the inventory has machines
   ansible.builtin.import_playbook: plays/require_hosts.yml
 
@@ -33,3 +36,6 @@
 
     - name: Unlock the cluster
       ansible.builtin.import_tasks: plays/tasks/release_lock.yml
+
+- name: Let later plays write secrets
+  ansible.builtin.import_playbook: plays/end_reading.yml

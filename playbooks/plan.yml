@@ -1,11 +1,14 @@
 ---
 # Look at every machine at once, say what a run would do, and stop before the first change where it must not go on.
+- name: Write no secrets
+  ansible.builtin.import_playbook: plays/begin_reading.yml
+
 - name: Find how the running cluster is secured
   ansible.builtin.import_playbook: plays/hold_back.yml
   vars: {_run_brings: [mesos_slave, aurora_scheduler]}
 
 - name: Run the preflight checks
-  ansible.builtin.import_playbook: preflight.yml
+  ansible.builtin.import_playbook: plays/preflight.yml
   vars: {_run_refuses_colocation: true}
 
 - name: Plan the changes
@@ -32,3 +35,6 @@
       when:
         - "'plan_detailed_exitcode' | aurora.cluster._read"
         - __aurora_cluster_conclusion.is_pending
+
+- name: Let later plays write secrets
+  ansible.builtin.import_playbook: plays/end_reading.yml

@@ -9,7 +9,7 @@
   vars: {_run_deploys: true}
 
 - name: Check the inventory and the machines
-  ansible.builtin.import_playbook: preflight.yml
+  ansible.builtin.import_playbook: plays/preflight.yml
 
 - name: Gather facts about the Mesos agents
   ansible.builtin.import_playbook: plays/plan.yml

@@ -1,5 +1,8 @@
 ---
 # Takes agents out of the cluster for good: -e machines=agent3,agent4.
+- name: Write no secrets
+  ansible.builtin.import_playbook: plays/begin_reading.yml
+
 - name: Check that the inventory has Mesos masters
   ansible.builtin.import_playbook: plays/require_masters.yml
 
@@ -94,3 +97,6 @@
 
 - name: Finish the run
   ansible.builtin.import_playbook: plays/unlock.yml
+
+- name: Let later plays write secrets
+  ansible.builtin.import_playbook: plays/end_reading.yml

@@ -1,5 +1,8 @@
 ---
 # Changes nothing. Ends with an error unless the daemons serve. Work that suffers is shown, and is no error.
+- name: Write no secrets
+  ansible.builtin.import_playbook: plays/begin_reading.yml
+
 - name: Check that the inventory has machines
   ansible.builtin.import_playbook: plays/require_hosts.yml
 
@@ -56,3 +59,6 @@
           aurora.cluster.show:
             lines: ["status_check_backup has checked nothing, because this computer has no backup timer for {{ __name }}."]
           when: "'Backup timer' not in dict(__aurora_cluster_status.facts)"
+
+- name: Let later plays write secrets
+  ansible.builtin.import_playbook: plays/end_reading.yml

@@ -39,7 +39,7 @@
   ansible.builtin.import_playbook: plays/hold_back.yml
 
 - name: Check the inventory and the machines
-  ansible.builtin.import_playbook: preflight.yml
+  ansible.builtin.import_playbook: plays/preflight.yml
 
 - name: Gather facts from all machines
   ansible.builtin.import_playbook: plays/plan.yml

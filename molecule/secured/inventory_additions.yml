@@ -12,6 +12,7 @@ all:
       shop: {uid: 2001, logins: [ann], secrets: {database: shop-database-4711}, directories: [/srv/shop]}
       bank: {uid: 2002, logins: [bob]}
     zookeeper_java_options: -Xms128m -Xmx256m -XX:TieredStopAtLevel=1 # it does not run long enough for the optimising compiler
+    aurora_cluster_write_secrets: true # the scenario also runs in CI
     aurora_cluster_secrets: {operator: "{{ vault_operator }}"}
     cluster_monitoring_receiver: {webhook_configs: [{url: "{{ vault_hook }}"}]}
 

@@ -8,7 +8,7 @@
   vars: {_run_deploys: true, _run_brings: "{{ _run_components }}"}
 
 - name: Check the inventory and the machines
-  ansible.builtin.import_playbook: ../preflight.yml
+  ansible.builtin.import_playbook: preflight.yml
 
 - name: Gather facts and plan the changes
   ansible.builtin.import_playbook: plan.yml

@@ -11,6 +11,8 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_repor
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import deployed_secrets
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.secrets_owner import record_owner
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import read_hosts_once
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security import run_mode
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.stored import StoredSecrets
 
 Values = dict[str, Any]
 OPTIONS = {
@@ -52,9 +54,14 @@ class ActionModule(Action):
     def compare(self) -> Values:
         answers = self.variables["_common_witnesses"].get("results", [])
         reason = deployed_secrets.compare_secrets(self.hostvars, self.groups, self.source, answers, self.only_for)
-        if not reason and self.source["level"] != "none" and not self._task.check_mode:
-            record_owner(self.hostvars, self.groups, self.source)
-        return refuse(reason)
+        if reason or self.source["level"] == "none" or self._task.check_mode:
+            return refuse(reason)
+        store = StoredSecrets(self.source["directory"], self.source["given"])
+        # A role's entry point has no preflight, and may install software before it needs a secret.
+        if self.only_for and not run_mode.is_reading() and run_mode.discards_files(self.own) and store.missing():
+            return refuse(f"{run_mode.describe_discarding(store.missing())}.")
+        record_owner(self.hostvars, self.groups, self.source)
+        return {}
 
     def choose_for_teams(self) -> Values:
         asker = self.only_for, self.own

@@ -13,6 +13,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import P
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.variables import RoleVariables
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import read_hosts_once
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.output import show_lines
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security import run_mode
 
 Values = dict[str, Any]
 CHANGE, ROTATION = "_common_change", "_common_rotation"  # the registered results
@@ -58,7 +59,11 @@ class ActionModule(Action):
 
     def plan_rotation(self) -> Values:
         generated, differs = self.variables[CHANGE]["generated"], self.variables[CHANGE]["differs"]
-        return rotation.plan_rotation(self.hostvars, self.hosts, self.source, generated, differs, self.over_tasks)
+        plan = rotation.plan_rotation(self.hostvars, self.hosts, self.source, generated, differs, self.over_tasks)
+        if plan["renew"] and run_mode.discards_files(self.hostvars[self.variables["inventory_hostname"]]):
+            remedy = "aurora.cluster.secrets -e secrets_rotate=all"
+            plan["refusals"] = [run_mode.describe_discarding(plan["renew"], remedy)]
+        return plan
 
     def replace(self) -> Values:
         if not self._task.check_mode:

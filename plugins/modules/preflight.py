@@ -14,11 +14,11 @@ description:
 options:
   step:
     description:
-      - V(options) checks the names of the variables, and the options of the playbooks.
+      - V(options) checks the names of the variables, and the options of the playbooks. V(secrets) checks the inventory for the playbook C(secrets).
       - V(machines) checks the play's machines and the controller's secrets, and V(builder) the machine that builds the packages.
         Both read the registered result of M(aurora.cluster.machine_info).
     type: str
-    choices: [options, machines, builder]
+    choices: [options, machines, builder, secrets]
     required: true
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes

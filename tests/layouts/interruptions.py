@@ -10,7 +10,7 @@ import shutil
 import signal
 from pathlib import Path
 
-from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import PASSWORDS
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.stored import PASSWORDS
 from layouts.cluster import crashes
 from layouts.runs import CONFIRM, Run
 from run_ansible import run_ansible

@@ -61,6 +61,13 @@ BETWEEN = {
     "undrain": Run("-e machines=AGENT", needs="drain"),
 }
 
+# Only these may write secrets on the controller, and none with --check. A new playbook must write none, unless it is named here.
+WRITE_SECRETS = {
+    *("site", "install", "zookeeper", "mesos_master", "mesos_slave", "aurora_scheduler", "devtools", "monitoring"),
+    *("reconfigure", "replace_scheduler", "resize", "restart", "restore", "update_machines", "upgrade"),
+    *("secrets", "secure", "rotate"),
+}
+
 
 def called_by_users() -> list[str]:
     """Return the playbooks by their files, without those that only tell a new name."""

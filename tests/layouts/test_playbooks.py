@@ -6,13 +6,14 @@ pytest --numprocesses 2 --dist loadgroup tests/layouts -m 'not operation'
 
 from __future__ import annotations
 
+import json
 import re
 
 import pytest
 from layouts.cluster import crashes
 from layouts.inventories import Layout
 from layouts.pairs import spread, table
-from layouts.runs import RUNS
+from layouts.runs import RUNS, WRITE_SECRETS
 
 # `make layouts` runs these two. Between them is something of each choice that people make.
 LAYOUTS = [
@@ -69,10 +70,30 @@ def cases() -> list:
     return found
 
 
+def read_secrets(cluster) -> dict:
+    paths = cluster.home.glob(".secrets/**")
+    return {path.name: (path.stat().st_mtime_ns, path.is_file() and path.read_bytes()) for path in paths}
+
+
+def play_without_writing(cluster, playbook: str, *options: str):
+    """What only reads writes no secret, although it lacks some."""
+    if cluster.layout == LAYOUTS[1] and playbook == "plan":  # this cluster is new, so all its secrets are missing
+        options += ("-e", "aurora_cluster_security=tls")
+    # Preflight reads this variable, and so does each description of an agent.
+    missing = {"mesos_slave_environment": {"TOKEN": f"{{{{ lookup('aurora.cluster.password', 'of-{playbook}') }}}}"}}
+    before = read_secrets(cluster)
+    done = cluster.play(playbook, RUNS[playbook], "-e", json.dumps(missing), *options)
+    assert read_secrets(cluster) == before, f"{playbook} has written secrets: see playbooks/plays/begin_reading.yml"
+    return done
+
+
 @pytest.mark.parametrize(("cluster", "playbook"), cases(), indirect=["cluster"])
 def test_playbook_works(cluster, playbook):
     run, first = RUNS[playbook], cluster.layout.state == "first run"
-    done = cluster.play(playbook, run, *(["--check"] if first and playbook == "site" else []))
+    if first and playbook == "site":
+        done = play_without_writing(cluster, playbook, "--check")
+    else:
+        done = cluster.play(playbook, run) if playbook in WRITE_SECRETS else play_without_writing(cluster, playbook)
     said = " ".join(done.stdout.split() + done.stderr.split())
     # An operation may refuse a cluster that lacks what it needs, in our own words. `plan` and `site` must work on every layout.
     free = (first or not cluster.layout.whole) and playbook not in BOTH

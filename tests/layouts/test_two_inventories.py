@@ -4,7 +4,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets, certificate_names
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.verification import certificate_names
 from cryptography import x509
 from layouts.inventories import Layout
 from layouts.runs import Run
@@ -41,4 +42,4 @@ def test_a_new_cluster_gets_another_s_secrets_only_by_name(cluster):
     status, said = play("site", "--check", "-e", "zookeeper_tick_time=3000")
     assert (status, store.read(".inventory")) == (0, None), said[-3000:]
     status, said = play("site", "-e", "zookeeper_tick_time=3000")
-    assert (status, store.read(".inventory")) == (0, "inventory.yml\n"), said[-3000:]
+    assert (status, store.read(".inventory")) == (0, "inventory.yml\nexample\n"), said[-3000:]

@@ -32,7 +32,7 @@ class Checked:
 @functools.cache
 def expression() -> str:
     """Return the template that gives the playbook its problems."""
-    play = yaml.safe_load((ROOT / "playbooks/preflight.yml").read_text(encoding="utf-8"))[0]
+    play = yaml.safe_load((ROOT / "playbooks/plays/preflight.yml").read_text(encoding="utf-8"))[0]
     return play["tasks"][0]["block"][0]["vars"]["_run_problems"]
 
 

@@ -78,6 +78,7 @@ def pytest_addoption(parser):
 
 def pytest_configure():
     os.environ.setdefault("PYTHONWARNINGS", "ignore:DSA is deprecated")  # as the Makefile does
+    os.environ.pop("CI", None)  # a deployment would refuse to write secrets. A test of that sets the variable itself
     # Ansible looks up the home directory by the account's name. In a container, the account may have none.
     with contextlib.suppress(KeyError):
         if os.access(pwd.getpwuid(os.geteuid()).pw_dir, os.W_OK):

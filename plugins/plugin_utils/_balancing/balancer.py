@@ -30,8 +30,10 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.shared import compute_once
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import get_loader
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security import certificates as security_certificates
-from ansible_collections.aurora.cluster.plugins.plugin_utils._security import vault
-from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets, certificate_names
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security import run_mode, vault
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.stored import StoredSecrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.verification import certificate_names
 
 CERTIFICATES = "cluster_balancer_certificates"
 AUTHORITY = "authority"
@@ -147,7 +149,7 @@ def issue_certificate(
             return
         others = [*own_names, *(route["host"] for route in cluster_routes(hostvars, groups) if not route["listen"])]
         names = [name for name in dict.fromkeys(issued + others * (ANY_HOST in issued)) if name != ANY_HOST]
-        store = Secrets(directory, encrypt=read(hostvars[machine], vault.SETTING))
+        store = Secrets(directory, encrypt=read(hostvars[machine], vault.SETTING), variables=hostvars[machine])
         store.review_vault()
         if not all(store.certificate(f"{machine}.balancer", names, aliases if ANY_HOST in issued else ())):
             raise ValueError(f"{directory} has no ca.key to sign a certificate: specify certificate files instead")
@@ -162,7 +164,8 @@ def balancer_certificates(hostvars: Any, groups: Groups, machine: str, directory
     with _name_variable(machine):
         for name, source in _read_sources(hostvars, groups, machine).items():
             if source == AUTHORITY:
-                content = "".join(Secrets(directory).read_certificate(f"{machine}.balancer"))
+                store = StoredSecrets(directory, stand_ins=run_mode.find_stand_ins(directory))
+                content = "".join(store.read_certificate(f"{machine}.balancer"))
             else:
                 content = load_certificate(name, source, get_loader(hostvars))[0]
             dates = _read_dates(content) if content else {}

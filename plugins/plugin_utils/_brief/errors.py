@@ -13,6 +13,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._brief.reasons impo
 
 FAILS = {"ansible.builtin.fail", "ansible.legacy.fail", "fail"}
 FAILS |= {"aurora.cluster.cluster_secrets", "aurora.cluster.preflight"}  # they fail only to refuse a run
+FAILS |= {"aurora.cluster.secrets_directory"}
 SEE_ABOVE = "See the error above."  # of a rescue that only keeps its machine failed
 REFERS = "see the error above"
 

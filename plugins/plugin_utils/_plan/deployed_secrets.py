@@ -14,7 +14,6 @@ import shlex
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
-from ansible import constants
 from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.module_utils._look.lacking import SECURITY
@@ -29,9 +28,9 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files i
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.secrets_owner import describe_other_owner
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import warn
-from ansible_collections.aurora.cluster.plugins.plugin_utils._security import vault
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security import run_mode, vault
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security.directory import find_directory
-from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import PASSWORDS, Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.stored import StoredSecrets
 
 Groups = Mapping[str, list[str]]
 AGENTS = ("mesos_slave",)
@@ -40,7 +39,7 @@ SITE_TAGS = {*COMPONENTS, "hosts", "install", "verify"}
 FINISHES = "__aurora_cluster_finishes"  # rotate and restore set it to their name
 MOST_AGENTS = 3  # to ask, in an inventory without ensembles, or for the teams' passwords
 COPY = "Copy the cluster's secrets directory there from the computer that deployed the cluster, or set the variable to your copy (docs/own-playbooks.md)"
-REPLACE = "To replace the secrets, run aurora.cluster.rotate."
+REPLACE = "To replace the secrets, or to install a prepared rotation, run aurora.cluster.rotate."
 LOST = 'If all copies are lost, follow "If the directory is lost" in docs/security.md'
 
 
@@ -123,16 +122,6 @@ class Witnesses:
         return self.find_marks(AGENTS, among) if all_asked else []
 
 
-def choose_directory(directory: str, only_looks: bool) -> str:
-    """The filter _choose_secrets: return the directory from which a play takes its secrets.
-
-    Describing a component generates missing secrets. A play that only looks, on a controller without any, puts them where Ansible deletes them.
-    """
-    if only_looks and not any(os.path.lexists(Secrets(directory).path(name)) for name in (*PASSWORDS, "ca.crt")):
-        return os.path.join(constants.DEFAULT_LOCAL_TMP, "secrets")
-    return directory
-
-
 def list_witnesses(hostvars: Any, groups: Groups, source: Mapping[str, Any]) -> list[str]:
     """Return the machines that have yet to be asked. source is _common_secrets_source."""
     # In a user's own playbook, no preflight comes before a role's first change, and this is each role's first step.
@@ -145,7 +134,7 @@ def list_witnesses(hostvars: Any, groups: Groups, source: Mapping[str, Any]) -> 
     return [host for host in dict.fromkeys(hosts) if not known.get_answer(host)]
 
 
-def _describe_difference(store: Secrets, mark: secure.Mark) -> str:
+def _describe_difference(store: StoredSecrets, mark: secure.Mark) -> str:
     """Return how the controller's secrets differ from a mark, or "" if they match."""
     if missing := store.missing():
         return f"lacks the passwords {', '.join(missing)}"
@@ -158,7 +147,7 @@ def _describe_difference(store: Secrets, mark: secure.Mark) -> str:
     return ""
 
 
-def _compare_marks(store: Secrets, marks: list[tuple[str, secure.Mark]], remedy: str) -> str:
+def _compare_marks(store: StoredSecrets, marks: list[tuple[str, secure.Mark]], remedy: str) -> str:
     differences = {mark: _describe_difference(store, mark) for mark in {mark for _host, mark in marks}}
     if not (differing := {host: differences[mark] for host, mark in marks if differences[mark]}):
         return ""
@@ -169,7 +158,7 @@ def _compare_marks(store: Secrets, marks: list[tuple[str, secure.Mark]], remedy:
     )
 
 
-def _compare_issuers(store: Secrets, known: Witnesses) -> str:
+def _compare_issuers(store: StoredSecrets, known: Witnesses) -> str:
     for host in known.list_signed_balancers():
         issuers = known.get_answer(host).get("issuers", {})
         if issuers and find_issuer(store.read("ca.crt") or "") not in issuers.values():
@@ -181,7 +170,7 @@ def _compare_issuers(store: Secrets, known: Witnesses) -> str:
     return ""
 
 
-def _compare_retired(store: Secrets, known: Witnesses) -> str:
+def _compare_retired(store: StoredSecrets, known: Witnesses) -> str:
     """While a member still has a former set, its rotation has not finished, and rotate generates new passwords in its place."""
     retired = known.list_former() - {mark.secrets for _host, mark in known.choose_marks("")}
     if not retired or store.missing() or store.identity() not in retired:
@@ -193,7 +182,7 @@ def _compare_retired(store: Secrets, known: Witnesses) -> str:
     )
 
 
-def _compare_cluster(store: Secrets, known: Witnesses, level: str, only_for: str, remedy: str = REPLACE) -> str:
+def _compare_cluster(store: StoredSecrets, known: Witnesses, level: str, only_for: str, remedy: str = REPLACE) -> str:
     marks = [] if level == "none" else known.choose_marks(only_for)
     silent = [] if marks else [host for host in known.asked if not known.get_answer(host)]
     needed = known.list_members(["cluster_balancer"]) + ([] if level == "none" else known.list_candidates())
@@ -206,12 +195,15 @@ def _compare_cluster(store: Secrets, known: Witnesses, level: str, only_for: str
         warn(doubt)
     for kept in {store.path(rotation.KEPT.format(mark.secrets)) for _host, mark in marks}:
         if os.path.isdir(kept) and not known.list_former() & {mark.secrets for _host, mark in marks}:
-            remedy = f"If aurora.cluster.rotate of another cluster has replaced them, {rotation.GET_BACK.format(kept)}."
+            remedy = (
+                "If aurora.cluster.secrets has prepared a rotation, run aurora.cluster.rotate. "
+                f"If aurora.cluster.rotate of another cluster has replaced them, {rotation.GET_BACK.format(kept)}."
+            )
     problem = _compare_marks(store, marks, remedy)
     return problem if problem or any(mark.authority for _host, mark in marks) else _compare_issuers(store, known)
 
 
-def _compare_for_restore(store: Secrets, known: Witnesses, level: str, host: str, only_for: str = "") -> str:
+def _compare_for_restore(store: StoredSecrets, known: Witnesses, level: str, host: str, only_for: str = "") -> str:
     """rotate refuses until a restore has finished, or the members have their state. So that restore can install other secrets."""
     if read(known.hostvars[host], "rotate_over_tasks"):
         return ""
@@ -219,7 +211,7 @@ def _compare_for_restore(store: Secrets, known: Witnesses, level: str, host: str
     return _compare_cluster(store, known, level, only_for, remedy)
 
 
-def _describe_unreadable(store: Secrets, error: Exception) -> str:
+def _describe_unreadable(store: StoredSecrets, error: Exception) -> str:
     return f"Cannot read the secrets in {store.directory} (aurora_cluster_secrets_directory): {error}."
 
 
@@ -231,7 +223,7 @@ def compare_secrets(
     asked: the witnesses' results.
     only_for: the task's machine, if each machine runs the check. Then only this machine and the witnesses are compared.
     """
-    known, store = Witnesses(hostvars, groups, asked), Secrets(source["directory"], source["given"])
+    known, store = Witnesses(hostvars, groups, asked), StoredSecrets(source["directory"], source["given"])
     answers = known.collect_answers(only_for)
     pending = unfinished.list_unfinished(answers)
     running = next(filter(None, (raw(hostvars, host).get(FINISHES) for host in answers)), "") if pending else ""
@@ -251,6 +243,37 @@ def compare_secrets(
         return _compare_cluster(store, known, source["level"], only_for)
     except (OSError, ValueError) as error:
         return _describe_unreadable(store, error)
+
+
+def compare_for_creation(hostvars: Any, groups: Groups, source: Mapping[str, Any], creates_passwords: bool) -> str:
+    """Return why the playbook secrets must not write, or "". Other passwords than the deployed ones are a prepared rotation.
+
+    creates_passwords: whether it would create a password or an authority, which a running cluster may already have.
+    """
+    if refusal := compare_secrets(hostvars, groups, {**source, "is_undecided": False, "replacing": True}):
+        return refusal
+    known, store = Witnesses(hostvars, groups), StoredSecrets(source["directory"], source["given"])
+    marks = known.find_marks((*ENSEMBLES, *AGENTS))
+    silent = [host for host in groups["aurora_cluster"] if not known.get_answer(host)]
+    can_tell = known.find_marks(AGENTS) if groups.get("mesos_slave") else marks  # only agents have the jobs' passwords
+    if creates_passwords and silent and not can_tell:
+        problem = raw(hostvars, silent[0]).get("_common_machine", {}).get("problem") or {}
+        return (
+            f"{store.directory} lacks passwords, and {join_names(silent)} did not answer, so the cluster may be running with others. "
+            f"Run this again when the machines answer. For a new cluster, create its machines first. {silent[0]}: {problem.get('reason')}"
+        )
+    try:
+        if source["level"] != "none":
+            marks = known.choose_marks("") or marks
+            if not store.missing():
+                marks = [(host, mark._replace(secrets=store.identity())) for host, mark in marks]
+            if problem := _compare_marks(store, marks, f"{LOST}."):
+                return problem
+        if not any(mark.authority for _host, mark in marks) and (problem := _compare_issuers(store, known)):
+            return problem
+    except (OSError, ValueError) as error:
+        return _describe_unreadable(store, error)
+    return compare_teams(hostvars, groups, source, WITH_TEAMS)
 
 
 def list_team_writers(configured: Collection[str], tags: Collection[str], skipped: Collection[str]) -> list[str]:
@@ -279,7 +302,8 @@ def compare_teams(
     own: Mapping[str, Any] | None = None,
 ) -> str:
     """Return why this controller must not write the files of the components in writers, or ""."""
-    known, store = Witnesses(hostvars, groups, asked), Secrets(source["directory"], source["given"])
+    known, directory = Witnesses(hostvars, groups, asked), source["directory"]
+    store = StoredSecrets(directory, source["given"], stand_ins=run_mode.find_stand_ins(directory))
     variables = known.choose_team_variables(only_for, own)
     try:
         if not (wanted := team_passwords.find_wanted(variables, writers)):
@@ -322,7 +346,7 @@ def find_finishing_obstacle(hostvars: Any, groups: Groups, playbook: str) -> str
     """Return why this controller's secrets would stop rotate or restore, which has not finished; or ""."""
     host = groups["aurora_cluster"][0]
     source = _read_source(hostvars[host])
-    store = Secrets(source["directory"], source["given"])
+    store = StoredSecrets(source["directory"], source["given"])
     try:
         if playbook == "restore":
             return _compare_for_restore(store, Witnesses(hostvars, groups), source["level"], host)
@@ -340,7 +364,7 @@ def describe_login(hostvars: Any, host: str) -> str:
     source = _read_source(hostvars[host])
     if source["level"] == "none":
         return ""
-    store = Secrets(source["directory"], source["given"])
+    store = StoredSecrets(source["directory"], source["given"])
     if store.given.get("operator"):
         return "Log in as operator, with the password in aurora_cluster_secrets.operator."
     path = store.path("operator")

@@ -8,13 +8,16 @@ The machines record digests of the old passwords first. So any controller can fi
 from __future__ import annotations
 
 import os
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.module_utils._look.secret_marks import FORMER, digest_password
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import match_names
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import secure, unfinished
-from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import PASSWORDS, Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.stored import PASSWORDS
 
 DEPLOYED = "_common_passwords"  # see playbooks/rotate.yml
 KEPT = "passwords-{}.old"  # a directory among the secrets, named after the set of passwords
@@ -25,19 +28,6 @@ GET_BACK = (
     "copy the whole secrets directory, copy the files of {} over those of the copy, "
     "and name the copy in that cluster's aurora_cluster_secrets_directory"
 )
-
-
-class RotatedSecrets(Secrets):
-    def replace_passwords(self, names: Collection[str], kept: str) -> None:
-        """Keep all old passwords before the first is replaced, because another cluster may share this directory."""
-        with self._locked():
-            os.makedirs(self.path(kept), mode=0o700, exist_ok=True)
-            for name in names:
-                if self.read_raw(f"{kept}/{name}") is None:
-                    self._write(f"{kept}/{name}", self.password(name))
-        for name in names:
-            os.unlink(self.path(name))
-            self.password(name)
 
 
 def list_generated(groups: Mapping[str, list[str]], given: Mapping[str, str]) -> list[str]:
@@ -79,14 +69,45 @@ def plan_rotation(
     files[FORMER] = {"content": "\n".join(sorted(retired)) + "\n", "owner": "root", "group": "root", "mode": "0600"}
     kept = KEPT.format(identity if is_old_set else first)
     rotation = {"renew": renew, "differing": changed, "files": files, "kept": kept, "directory": store.directory}
+    rotation["old"] = {name: old[name] for name in renew}
     return {**rotation, "refusals": [READ_ONLY.format(store.directory)] if renew and not store.is_writable() else []}
 
 
+def plan_preparation(
+    hostvars: Any, groups: Mapping[str, list[str]], source: Mapping[str, Any], wanted: list[str]
+) -> dict[str, Any]:
+    """Return what replace_passwords needs for the playbook secrets, and `refusals`. wanted is secrets_rotate."""
+    generated, machines = list_generated(groups, source["given"]), groups["aurora_cluster"]
+    wanted = match_names(wanted, ["all", *PASSWORDS])
+    renew = [name for name in PASSWORDS if name in wanted or ("all" in wanted and name in generated)]
+    answers = unfinished.collect_answers(hostvars, machines).values()
+    deployed = [secure.read(mark).secrets for answer in answers for mark in answer.get("marks", {}).values()]
+    found = [raw(hostvars, host).get("_common_machine", {}).get("passwords", {}) for host in machines]
+    old = {name: [passwords[name] for passwords in found if name in passwords] for name in renew}
+    refusals = []
+    if unknown := [name for name in wanted if name not in ("all", *PASSWORDS)]:
+        refusals.append(f"secrets_rotate names {', '.join(unknown)}. Use all, or some of {', '.join(PASSWORDS)}.")
+    for name in renew:
+        if name in source["given"]:
+            refusals.append(f"secrets_rotate names {name}, which is set in aurora_cluster_secrets. Change it there.")
+        elif name not in (*generated, "executors"):
+            refusals.append(f"secrets_rotate names {name}, which cannot change with another inventory's ZooKeeper.")
+    if wanted and (source["level"] == "none" or not any(deployed)):
+        refusals.append("secrets_rotate needs a secured cluster that runs and answers. Leave it out for a new cluster.")
+    elif unseen := [name for name in renew if not old[name] and (name in wanted or not all(answers))]:
+        refusals.append(f"secrets_rotate: no machine that answered has the passwords {', '.join(unseen)}.")
+    return {"renew": renew, "old": old, "kept": KEPT.format(max(deployed, default="")), "refusals": refusals}
+
+
 def replace_passwords(rotation: Mapping[str, Any], options: Mapping[str, Any]) -> None:
-    """Generate the new passwords. options: those of the lookup secrets."""
-    store = RotatedSecrets(options["directory"], options["given"], options["encrypt"])
+    """Generate the new passwords, unless a file already has one. options: those of the lookup secrets."""
+    store = Secrets(options["directory"], options["given"], options["encrypt"])
+
+    def is_old(name: str) -> bool:
+        return digest_password((store.read(name) or "").strip()) in rotation["old"][name]
+
     try:
-        store.replace_passwords(rotation["renew"], rotation["kept"])
+        store.replace_passwords(rotation["renew"], rotation["kept"], is_old)
     except (OSError, ValueError) as error:
         raise AnsibleError(
             f"Cannot replace the passwords in {store.directory}: {error}. Correct that, and run this again."

@@ -14,7 +14,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._generated_password
 from ansible_collections.aurora.cluster.plugins.module_utils._look.secret_marks import name_login, name_secret
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import match_names, read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import join_names
-from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import PASSWORD_NAME, Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.stored import PASSWORD_NAME, StoredSecrets
 from jinja2 import UndefinedError
 
 ROLES, LOGINS, OPTION = "aurora_cluster_job_roles", "aurora_cluster_logins", "aurora_cluster_replace_passwords"
@@ -39,7 +39,7 @@ def find_wanted(variables: Mapping[str, Any], writers: Collection[str]) -> Place
     return {place: digests for place, value in values.items() if (digests := identify_generated(str(value)))}
 
 
-def _find_files(store: Secrets) -> dict[str, str]:
+def _find_files(store: StoredSecrets) -> dict[str, str]:
     """Return digest -> file of the generated passwords. The user has put any other password into the inventory by hand."""
     files = {}
     for name in filter(PASSWORD_NAME.fullmatch, store.list_names()):
@@ -49,7 +49,7 @@ def _find_files(store: Secrets) -> dict[str, str]:
 
 
 def compare_passwords(
-    store: Secrets, wanted: Places, deployed: Mapping[str, Places], variables: Mapping[str, Any]
+    store: StoredSecrets, wanted: Places, deployed: Mapping[str, Places], variables: Mapping[str, Any]
 ) -> str:
     """Return which deployed values a run would replace without the user's order, or "". deployed is by machine."""
     holders: dict[tuple[str, str], list[str]] = {}

@@ -9,10 +9,15 @@ from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.drain_settings import CAREFUL
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import cluster_hosts
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain_variables
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import (
+    plain_groups,
+    plain_hosts,
+    plain_variables,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import find_problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import load_roles
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.agreement import check_agreement
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.colocation import (
     COLOCATED,
     list_colocated,
@@ -33,6 +38,15 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.variable
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.warnings import warn
 
 
+def find_secrets_problems(hostvars: Any, groups: Mapping[str, list[str]]) -> list[str]:
+    """Return the problems of the secrets, and of what the machines must agree on. The playbook secrets needs no packages."""
+    known, groups = load_roles(), plain_groups(groups)
+    hosts, _names = plain_hosts(hostvars, groups, known)
+    problems = Problems(hosts)
+    check_agreement(hosts, groups, known.defaults, problems)
+    return problems.lines()
+
+
 def find_option_problems(hostvars: Any, groups: Mapping[str, list[str]], task_vars: Mapping[str, Any]) -> list[str]:
     """Return a line for each misspelt variable, and for each invalid option of this run's playbooks."""
     known, hosts = load_roles(), cluster_hosts(groups) or ["localhost"]
@@ -48,7 +62,7 @@ def find_option_problems(hostvars: Any, groups: Mapping[str, list[str]], task_va
     check_paths(imported, known, problems)
     names[hosts[0]] += imported
     check_names(names, known, problems, Problems(hosts))
-    if "preflight" not in list_running_playbooks():  # which shows all warnings
+    if "plays/preflight" not in list_running_playbooks():  # which shows all warnings
         for name in sorted(set().union(*names.values()) - known.options.keys()):
             meant = find_meant(name, known)
             if meant in options and (warning := check_option_name(name, known, meant)[1]):

@@ -19,7 +19,7 @@ SETTING = "aurora_cluster_secrets_encrypted"
 REMEDY = "pass the vault's password with --ask-vault-pass or --vault-password-file"
 # In .gitignore. It also records that new secrets must be encrypted, because git may track their files.
 HEADING = "# aurora.cluster: encrypted files and certificates"
-OWNER = ".inventory"  # the name of the inventory file to which the directory belongs
+OWNER = ".inventory"  # a line each for the inventory file and the cluster to which the directory belongs
 # Both must match a whole file, so that no secret beside them gets into git.
 ENCRYPTED = re.compile(rb"\$ANSIBLE_VAULT;[^\n]*\n[0-9a-f\s]+")
 CERTIFICATES = re.compile(rb"(-----BEGIN CERTIFICATE-----[\w+/=\s]+-----END CERTIFICATE-----\s*)+")

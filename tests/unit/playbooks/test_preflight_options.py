@@ -139,7 +139,12 @@ def test_every_playbook_checks_the_options(path):
     if path.stem in ("hosts", "hosts_controller", "verify"):  # site imports them after preflight
         assert not re.search(rf"['\"]({'|'.join(OPTIONS)})['\"]", path.read_text(encoding="utf-8"))
     else:
-        assert imports & {"plays/check_options.yml", "plays/require_hosts.yml", "preflight.yml", "plays/former.yml"}
+        assert imports & {
+            "plays/check_options.yml",
+            "plays/require_hosts.yml",
+            "plays/preflight.yml",
+            "plays/former.yml",
+        }
 
 
 @pytest.fixture

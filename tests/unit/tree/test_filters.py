@@ -23,8 +23,6 @@ WRITES = re.compile(
 )
 # They use only temporary files that end with the command.
 SCRATCH = {"compute_once", "is_first_time", "greet"}
-# They ask Secrets for what it would generate, but only after they have seen that it is there.
-GUARDED = {"_describe_difference", "_compare_retired", "Secrets.certificate_problem"}
 
 
 def is_ours(thing):
@@ -58,7 +56,7 @@ def list_writers(functions):
             elif inspect.isfunction(thing):
                 reached.add(thing)
         waiting = []
-        followed = [one for one in reached if one.__qualname__ not in SCRATCH | GUARDED]
+        followed = [one for one in reached if one.__qualname__ not in SCRATCH]
         for function in followed:
             waiting += read_function(function)[1]
             attributes |= read_function(function)[2]

@@ -13,7 +13,8 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing import b
 from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing import routes as balancing_routes
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.balancers import check_own_addresses
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security import certificates as security_certificates
-from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets, certificate_names
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.verification import certificate_names
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes
 

@@ -11,7 +11,8 @@ import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils import _secret_files
 from ansible_collections.aurora.cluster.plugins.plugin_utils._jobs import files as job_files
 from ansible_collections.aurora.cluster.plugins.plugin_utils._jobs.reach import Reach
-from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import PASSWORDS, Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.stored import PASSWORDS
 
 PRIVATE = ["private/note.txt", "private/settings.py", "repo/notes.txt", "repo/teams-old/a.txt"]
 SECRETS = [

@@ -53,15 +53,6 @@ def test_a_first_deployment_passes_and_generates_nothing(store):
     assert not os.path.exists(store.directory)
 
 
-def test_a_look_keeps_no_secrets_unless_the_controller_has_some(store):
-    os.makedirs(store.directory)
-    Path(store.path("a password of the user's")).touch()
-    assert deployed_secrets.choose_directory(store.directory, only_looks=False) == store.directory
-    assert deployed_secrets.choose_directory(store.directory, only_looks=True) != store.directory
-    store.identity()
-    assert deployed_secrets.choose_directory(store.directory, only_looks=True) == store.directory
-
-
 def test_the_ensembles_count_more_than_an_agent(store):
     hostvars = {"zk1": {}, "zk2": {}, "agent": answer(mesos_slave=OTHER)}
     assert compare_secrets(hostvars, GROUPS, describe(store)) == ""

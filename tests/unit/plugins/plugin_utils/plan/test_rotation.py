@@ -14,7 +14,8 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look import secret
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import rotation, unfinished
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.deployed_secrets import FINISHES, compare_secrets
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security import vault
-from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import PASSWORDS, Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.stored import PASSWORDS
 
 GENERATED = [name for name in PASSWORDS if name != "executors"]
 GROUPS = {"aurora_cluster": ["one", "two"], "zookeeper": ["one"], "mesos_master": ["two"]}
@@ -195,3 +196,36 @@ def test_rotate_keeps_given_passwords_and_those_of_a_foreign_zookeeper():
     own = ["zookeeper_servers", "zookeeper_mesos", "zookeeper_aurora"]
     assert rotation.list_generated({"zookeeper": ["one"]}, {}) == ["operator", "agent", "framework", *own]
     assert rotation.list_generated({"zookeeper": []}, {"operator": "given"}) == ["agent", "framework"]
+
+
+def prepare(cluster, *wanted):
+    for found in cluster.hostvars.values():
+        found["_common_machine"].update(found[rotation.DEPLOYED])
+    plan = rotation.plan_preparation(cluster.hostvars, GROUPS, cluster.source, [*wanted])
+    if not plan["refusals"]:
+        rotation.replace_passwords(plan, cluster.source)
+    return " ".join(plan["refusals"])
+
+
+def test_a_prepared_rotation_stays_until_rotate_installs_it(cluster):
+    old = read_set(cluster.store)
+    assert prepare(cluster, "Agent") == ""
+    first = read_set(cluster.store)
+    assert [name for name in PASSWORDS if first[name] != old[name]] == ["agent"]
+    prepare(cluster, "all")
+    prepared = read_set(cluster.store)
+    assert (prepare(cluster, "all"), prepared["agent"]) == ("", first["agent"])
+    assert "prepared a rotation, run aurora.cluster.rotate" in cluster.compare()
+    plan = cluster.rotate()
+    assert (plan["renew"], plan["differing"], read_set(cluster.store)) == ([], GENERATED, prepared)
+
+
+def test_what_cannot_be_prepared_is_refused(cluster):
+    old = read_set(cluster.store)
+    assert "secrets_rotate names agnet. Use all," in prepare(cluster, "agnet", "operator")
+    cluster.store.given["operator"] = old["operator"]
+    assert "is set in aurora_cluster_secrets" in prepare(cluster, "operator")
+    for answer in cluster.answers.values():
+        answer.clear()
+    assert "needs a secured cluster that runs" in prepare(cluster, "all")
+    assert read_set(cluster.store) == old

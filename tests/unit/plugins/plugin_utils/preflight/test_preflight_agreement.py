@@ -8,7 +8,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles im
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight import agreement as preflight
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
-from ansible_collections.aurora.cluster.plugins.plugin_utils._security import secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security import stored
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets
 from clusters import cluster
 
@@ -462,8 +462,8 @@ def test_certificates_of_a_user_that_cannot_work(certificates, tmp_path, monkeyp
     if spoil is None:
         hosts["mesos-slave1"]["cluster_address"] = "192.0.2.99"
     elif spoil == "late":
-        late = secrets._now() + datetime.timedelta(days=secrets.HOST_DAYS + 1)
-        monkeypatch.setattr(secrets, "_now", lambda: late)
+        late = stored._now() + datetime.timedelta(days=stored.HOST_DAYS + 1)
+        monkeypatch.setattr(stored, "_now", lambda: late)
     else:
         spoil(tmp_path, certificates[1])
     (line,) = problems_of(hosts, groups)
@@ -478,7 +478,7 @@ def test_an_authority_may_be_deleted_to_get_another(certificates, tmp_path, monk
     for name in ("mesos-slave1.crt", "mesos-slave1.key"):
         (tmp_path / name).write_text(certificates[0].read(name))
     assert problems_of(hosts, groups) == []
-    monkeypatch.setattr(secrets, "AUTHORITY_NAME", "a company's CA")
+    monkeypatch.setattr(stored, "AUTHORITY_NAME", "a company's CA")
     (line,) = problems_of(hosts, groups)
     assert "contains certificates or a key, but the CA certificate ca.crt is missing" in line
 

@@ -9,9 +9,10 @@ import os
 import shutil
 
 import pytest
-from ansible_collections.aurora.cluster.plugins.plugin_utils._security import secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security import secrets, stored
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security.certificates import pem
-from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets, certificate_names
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.verification import certificate_names
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import ec
@@ -25,8 +26,8 @@ FOR_SERVERS = x509.ExtendedKeyUsage([ExtendedKeyUsageOID.SERVER_AUTH])
 
 
 def sign(name, key, *extensions):
-    now = secrets._now()
-    builder = x509.CertificateBuilder(secrets._name("company"), secrets._name(name), key.public_key(), 1)
+    now = stored._now()
+    builder = x509.CertificateBuilder(stored._name("company"), stored._name(name), key.public_key(), 1)
     builder = builder.not_valid_before(now - datetime.timedelta(1)).not_valid_after(now + datetime.timedelta(90))
     for extension in extensions:
         builder = builder.add_extension(extension, critical=False)
@@ -91,7 +92,7 @@ def test_only_a_generated_certificate_that_lacks_an_alias_is_issued_again(bring)
 @pytest.mark.parametrize("has_key", [True, False])
 def test_a_user_s_certificate_stays_and_its_missing_aliases_are_listed(bring, tmp_path, has_key):
     store, key = bring(), ec.generate_private_key(ec.SECP256R1())
-    names = x509.SubjectAlternativeName([secrets.encode_name(name) for name in (*NAMES, "*.example.org")])
+    names = x509.SubjectAlternativeName([stored.encode_name(name) for name in (*NAMES, "*.example.org")])
     (tmp_path / "one.crt").write_text(own := sign("one", key, names))
     (tmp_path / "one.key").write_text(pem(key))
     if not has_key:
@@ -137,7 +138,7 @@ def test_a_killed_run_blocks_no_second_try_and_a_user_s_key_stays(tmp_path, monk
     else:
         assert store.certificate_problem("one", NAMES) == ""
         store.certificate("one", NAMES)
-        assert (store._refusal("one"), store.read(secrets.PENDING)) == ("", None)
+        assert (store._refusal("one"), store.read(stored.PENDING)) == ("", None)
 
 
 @pytest.mark.parametrize("name", ["ca.key", "ca.crt"])

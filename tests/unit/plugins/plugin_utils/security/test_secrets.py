@@ -12,8 +12,9 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils._look import certificates
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.blockers import find_untimely_certificates
-from ansible_collections.aurora.cluster.plugins.plugin_utils._security import secrets
-from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import PASSWORDS, Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security import stored
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.stored import PASSWORDS
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec, ed25519, rsa
@@ -78,17 +79,17 @@ def test_a_certificate_is_renewed_before_its_end_and_for_another_name(copy, monk
     before = store.read("one.crt")
     renamed = store.certificate("one", [*NAMES, "uno"])[0]
     assert renamed != before == (directory / "one.crt.old").read_text()
-    late = secrets._now() + datetime.timedelta(days=secrets.HOST_DAYS - 10)
-    monkeypatch.setattr(secrets, "_now", lambda: late)
+    late = stored._now() + datetime.timedelta(days=stored.HOST_DAYS - 10)
+    monkeypatch.setattr(stored, "_now", lambda: late)
     assert store.certificate("one", NAMES)[0] != renamed
 
 
 @pytest.mark.parametrize(("ahead", "renewed"), [({"days": 2}, True), ({"days": 1, "minutes": 2}, False)])
 def test_a_certificate_from_a_clock_that_was_ahead_is_issued_again(copy, monkeypatch, ahead, renewed):
     store, _directory = copy
-    wrong = secrets._now() + datetime.timedelta(**ahead)
+    wrong = stored._now() + datetime.timedelta(**ahead)
     with monkeypatch.context() as patch:
-        patch.setattr(secrets, "_now", lambda: wrong)
+        patch.setattr(stored, "_now", lambda: wrong)
         before = store.certificate("two", ["two"])[0]
     assert (store.certificate("two", ["two"])[0] != before) == renewed
 
@@ -125,10 +126,10 @@ def test_only_a_certificate_that_is_valid_now_replaces_one(begin, difference, ac
 def test_only_our_certificates_are_renewed_in_their_last_third(copy, monkeypatch, life, day, renewed):
     store, _directory = copy
     with monkeypatch.context() as patch:
-        patch.setattr(secrets, "HOST_DAYS", life)
+        patch.setattr(stored, "HOST_DAYS", life)
         before = store.certificate("two", ["two"])[0]
-    late = secrets._now() + datetime.timedelta(days=day)
-    monkeypatch.setattr(secrets, "_now", lambda: late)
+    late = stored._now() + datetime.timedelta(days=day)
+    monkeypatch.setattr(stored, "_now", lambda: late)
     assert (store.certificate("two", ["two"])[0] != before) == renewed
 
 
@@ -162,8 +163,8 @@ def test_a_user_s_certificate_for_another_name_or_of_another_authority_or_too_ol
     other = Secrets(str(tmp_path_factory.mktemp("other")))
     (directory / "ca.crt").write_text(other.authority())
     assert "not signed by ca.crt" in store.certificate_problem("one", NAMES)
-    late = secrets._now() + datetime.timedelta(days=secrets.AUTHORITY_DAYS + 1)
-    monkeypatch.setattr(secrets, "_now", lambda: late)
+    late = stored._now() + datetime.timedelta(days=stored.AUTHORITY_DAYS + 1)
+    monkeypatch.setattr(stored, "_now", lambda: late)
     assert "ca.crt that expired on" in store.certificate_problem("one", NAMES)
 
 
@@ -229,9 +230,9 @@ def pem(key, form="PKCS8"):
 def signed(subject, key, issuer, issuer_key, *extensions, begin=0):
     """Return a certificate that somebody else than the collection has made."""
     builder = x509.CertificateBuilder(
-        secrets._name(issuer), secrets._name(subject), key.public_key(), x509.random_serial_number()
+        stored._name(issuer), stored._name(subject), key.public_key(), x509.random_serial_number()
     )
-    first = secrets._now() + datetime.timedelta(days=begin, hours=-1)
+    first = stored._now() + datetime.timedelta(days=begin, hours=-1)
     builder = builder.not_valid_before(first).not_valid_after(first + datetime.timedelta(days=9))
     for extension in extensions:
         builder = builder.add_extension(extension, critical=False)
@@ -240,7 +241,7 @@ def signed(subject, key, issuer, issuer_key, *extensions, begin=0):
 
 
 def of_one(issuer, key, *extensions, **when):
-    names = x509.SubjectAlternativeName([secrets.encode_name(name) for name in ("ONE", *NAMES[1:])])
+    names = x509.SubjectAlternativeName([stored.encode_name(name) for name in ("ONE", *NAMES[1:])])
     return signed("one", ONE, issuer, key, names, *extensions, **when)
 
 

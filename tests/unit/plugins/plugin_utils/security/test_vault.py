@@ -12,7 +12,8 @@ from ansible.parsing.vault import VaultLib, VaultSecret, VaultSecretsContext
 from ansible_collections.aurora.cluster.plugins.plugin_utils._jobs.reach import holds_secrets
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.deployed_secrets import describe_login
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security import secrets
-from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import PASSWORDS, Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.secrets import Secrets
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.stored import PASSWORDS
 
 VAULT = VaultLib([("default", VaultSecret(b"right"))])
 
