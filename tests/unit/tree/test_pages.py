@@ -106,6 +106,7 @@ MESSAGES_OF_OTHER_PROGRAMS = {
     "Unable to locate package",  # apt
     "Failed to fetch",
     "Depends: python2.7",
+    "wrong username or password provided",  # australis
     "No snapshot found, but there are log entries",  # ZooKeeper
     "Failed to find latest run of executor",  # Mesos
     "Failed to read agent info",
