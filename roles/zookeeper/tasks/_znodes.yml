@@ -6,8 +6,7 @@
   vars:
     _common_znodes_administrator: true
     # A master with the user's own login could not create its node.
-    __has_own_login: "{{ '@' in groups | aurora.cluster.mesos_zk(hostvars) }}"
-    __is_open: "{{ __has_own_login or 'zookeeper_open_root' | aurora.cluster._read }}"
+    __is_open: "{{ '@' in groups | aurora.cluster.mesos_zk(hostvars) or 'zookeeper_open_root' | aurora.cluster._read }}"
     _common_znodes_root: "{{ 'open' if __is_open else 'closed' if groups['mesos_master'] | default([]) else 'unchanged' }}"
     _common_znodes:
       mesos: ["{{ groups | aurora.cluster.mesos_zk(hostvars) | regex_replace('^zk://[^/]*', '') }}"]
