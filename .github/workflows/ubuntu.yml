@@ -35,6 +35,7 @@ jobs:
             vars:
               aurora_cluster_name: example
               aurora_cluster_security: tls
+              aurora_cluster_write_secrets: true # the cluster ends with the job
               aurora_cluster_packages: {directory: "$PWD/packages"}
           aurora_cluster:
             vars:

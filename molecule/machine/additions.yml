@@ -2,6 +2,7 @@
 # What this scenario adds to README's inventory, as group_vars/all.yml.
 ansible_ssh_common_args: -F ../ssh/config
 mesos_slave_work_dir: /srv/data/agent
+aurora_cluster_write_secrets: true # the scenario may run with CI set
 # For a machine without KVM on a busy computer.
 ansible_timeout: 120
 hello_world_timeout: 900
