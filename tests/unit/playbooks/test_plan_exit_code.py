@@ -17,7 +17,7 @@ ROOT = Path(__file__).parents[3]
 def test_a_missing_node_exporter_is_a_pending_change(tmp_path, missing, status):
     plan = {"rows": [], "node_exporters": {"missing": missing, "theirs": []}}
     planning = {"hosts": "all", "gather_facts": False, "tasks": [{"set_fact": {"__aurora_cluster_plan": plan}}]}
-    last = yaml.safe_load((ROOT / "playbooks/plan.yml").read_text(encoding="utf-8"))[-1]
+    last = yaml.safe_load((ROOT / "playbooks/plan.yml").read_text(encoding="utf-8"))[-2]
     (tmp_path / "plan.yml").write_text(yaml.safe_dump([planning, last]))
     command = ["ansible-playbook", "-i", "one,", "-e", "plan_detailed_exitcode=true", tmp_path / "plan.yml"]
     done = run_ansible(command, cwd=ROOT)

@@ -42,7 +42,7 @@ def read_files(top):
 
 
 def test_only_the_missing_examples_are_copied(home):
-    all_tasks = yaml.safe_load((ROOT / "playbooks/hello_world.yml").read_text())[-1]["tasks"]
+    all_tasks = yaml.safe_load((ROOT / "playbooks/hello_world.yml").read_text())[-2]["tasks"]
     tasks = [task for task in all_tasks if "examples" in task["name"]]
     assert "would change one" in play(home, tasks, "--check")
     assert not (home / "examples").exists()

@@ -18,7 +18,7 @@ ROOT = Path(__file__).parents[3]
     [("", True, "OVERDUE", 0), ("yes", True, "OVERDUE", 2), ("true", True, "", 0), ("true", False, "", 0)],
 )
 def test_a_backup_fails_the_status_on_request(tmp_path, option, has_timer, problem, code):
-    play = yaml.safe_load((ROOT / "playbooks/status.yml").read_text())[-1]
+    play = yaml.safe_load((ROOT / "playbooks/status.yml").read_text())[-2]
     facts = [["Backup timer", problem or "runs daily"]] if has_timer else []
     play["vars"]["__aurora_cluster_status"] = {"text": [], "problems": [], "facts": facts, "backup_problem": problem}
     (tmp_path / "play.yml").write_text(yaml.safe_dump([play]))
