@@ -4,6 +4,7 @@ breaking_changes:
     If job roles are declared, a login no longer gets the executor data or the events' messages of jobs that it may not deploy, so teams cannot read
     each other's command lines and packed files. The upstream scheduler also refuses it ``/structdump`` and ``/state``.
     Give a dashboard's login the permission ``thrift.AuroraSchedulerManager:getTasksStatus``, as ``docs/security.md`` shows.
+    A login that may only restart jobs needs it too, because ``job restart`` takes the time to watch from the health check.
     The first declared role restarts the schedulers, one after another.
   - >-
     If the scheduler has the proxy, a browser at port 8081 gets a link to port 8443, and is no longer asked for a password without TLS.

@@ -11,6 +11,7 @@ import test_restarts
 from aurora.client import watch_time
 from aurora.executor.health import Judge
 from aurora.executor.job import HealthChecks
+from aurora.scheduler import calls, hiding, security
 from conftest import REPO
 from test_commands import KEY, ok
 
@@ -93,6 +94,20 @@ def test_a_restart_without_watch_secs_outlasts_the_health_check(run, clock, tmp_
     assert (code, f"must then run for {watch} s" in err, "WARNING" in err) == (0, True, False)
     (task,) = json.loads(ok(run("job", "status", "--write-json", KEY)))[0]["active"]
     assert task.get("leastWatchSecs", 30) == watch
+
+
+@pytest.mark.parametrize(("options", "warns"), [((), True), (("--watch-secs=0",), False)])
+def test_a_restart_warns_if_the_health_check_is_hidden(run, clock, monkeypatch, tmp_path, options, warns):
+    (tmp_path / "a.aurora").write_text(make_job())
+    ok(run("job", "killall", KEY))
+    ok(run("job", "create", "--wait-until=RUNNING", KEY, "a.aurora"))
+    logins, answer = tmp_path / "shiro.ini", calls.answer
+    logins.write_text("[users]\nbob = secret, duty\n[roles]\nduty = thrift.AuroraSchedulerManager:restartShards\n")
+    realm = security.Realm(logins)
+    realm.hides_other_roles = True
+    monkeypatch.setattr(calls, "answer", lambda *call: hiding.make_hider(realm, "bob")(answer(*call)))
+    code, _out, err = run("job", "restart", *options, KEY)
+    assert (code, "WARNING: The job's health check is hidden" in err) == (0, warns), err
 
 
 def test_job_of_another_executor_gets_no_note():

@@ -5,6 +5,7 @@ import functools
 import time
 from typing import Any, NoReturn
 
+from ...common.hidden import has_marker
 from ...common.states import TERMINAL, WAITING
 from ..exit_codes import BAD_PARAMETER, FAILED, Exit, tell
 from ..watch_time import RESTART_WATCH, find_least_watch, note_short_watch
@@ -105,6 +106,11 @@ def choose_watch(command: Command, instances: list[int]) -> int:
     slowest: Any = max(jobs, key=find_least_watch, default={})
     watch: int | None = command.options.watch_secs
     if watch is None:
+        if has_marker(groups):  # a login may have the permission to restart, and no other
+            tell(
+                f"WARNING: The job's health check is hidden from your login, so the watch of {RESTART_WATCH} s may report success "
+                "for instances that fail it. Set --watch-secs, or ask the operator for the permission getTasksStatus"
+            )
         return max(RESTART_WATCH, find_least_watch(slowest))
     for note in note_short_watch(slowest, watch, "--watch-secs") if watch else ():
         tell(f"WARNING: {note}")
