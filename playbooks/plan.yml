@@ -1,5 +1,19 @@
 ---
 # Look at every machine at once, say what a run would do, and stop before the first change where it must not go on.
+- name: Delete the result of an earlier run
+  hosts: "{{ 'localhost,all' | aurora.cluster._with_whole_values }}"
+  gather_facts: false
+  strategy: ansible.builtin.linear
+  any_errors_fatal: true
+  tags: [always]
+  tasks:
+    - name: Delete the result of an earlier run
+      aurora.cluster.cluster_plan:
+        step: begin
+        file: "{{ 'plan_file' | aurora.cluster._read }}"
+      when: "'plan_file' | aurora.cluster._read is truthy"
+      run_once: true
+
 - name: Write no secrets
   ansible.builtin.import_playbook: plays/begin_reading.yml
 
@@ -16,6 +30,7 @@
   vars:
     _run_writes_hosts: true
     _run_changes: false
+    _run_file: "{{ 'plan_file' | aurora.cluster._read }}"
 
 - name: Report pending changes through the exit code
   hosts: localhost,all
@@ -23,8 +38,10 @@
   any_errors_fatal: true
   tags: [always]
   tasks:
-    - name: Warn that site stops at an open cluster
-      aurora.cluster.cluster_plan: {step: conclude}
+    - name: Warn that site stops at an open cluster, and write the plan's file
+      aurora.cluster.cluster_plan:
+        step: conclude
+        file: "{{ 'plan_file' | aurora.cluster._read or omit }}"
       register: __aurora_cluster_conclusion
       run_once: true
 

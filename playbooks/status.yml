@@ -1,5 +1,19 @@
 ---
-# Changes nothing. Ends with an error unless the daemons serve. Work that suffers is shown, and is no error.
+# Changes nothing. Ends with an error unless the daemons serve. Work that suffers is shown, and is an error only on request.
+- name: Delete the result of an earlier run
+  hosts: "{{ 'localhost,all' | aurora.cluster._with_whole_values }}"
+  gather_facts: false
+  strategy: ansible.builtin.linear
+  any_errors_fatal: true
+  tags: [always]
+  tasks:
+    - name: Delete the result of an earlier run
+      aurora.cluster.status_info:
+        step: begin
+        file: "{{ 'status_file' | aurora.cluster._read }}"
+      when: "'status_file' | aurora.cluster._read is truthy"
+      run_once: true
+
 - name: Write no secrets
   ansible.builtin.import_playbook: plays/begin_reading.yml
 
@@ -20,6 +34,13 @@
     - name: Show the status table
       aurora.cluster.show:
         lines: "{{ __aurora_cluster_status.text }}"
+      run_once: true
+
+    - name: Write the status file
+      aurora.cluster.status_info:
+        step: write
+        file: "{{ 'status_file' | aurora.cluster._read }}"
+      when: "'status_file' | aurora.cluster._read is truthy"
       run_once: true
 
     - name: Write the status page
@@ -44,6 +65,17 @@
         __more: " (and {{ __problems | length - 1 }} more, see above)"
         __problems: "{{ __aurora_cluster_status.problems }}"
       when: __problems | length > 0
+      run_once: true
+
+    # A gate must not open for work that could not be checked.
+    - name: Fail if the work suffers
+      ansible.builtin.fail:
+        msg: "{{ __aurora_cluster_status.headline }}: {{ __signs | first }}. Failing because status_fail_on_symptoms is set."
+      vars:
+        __signs: "{{ __aurora_cluster_status.symptoms | map(attribute='text') + __aurora_cluster_status.unchecked }}"
+      when:
+        - "'status_fail_on_symptoms' | aurora.cluster._read"
+        - __signs | length > 0
       run_once: true
 
     - name: Check the nightly backup

@@ -66,6 +66,7 @@
             changes: "{{ _run_changes | default(omit) }}"
             planned: "{{ _run_planned | default(omit) }}"
             configures: "{{ _run_configures | default(omit) }}"
+            file: "{{ _run_file | default(omit, true) }}"
           register: __aurora_cluster_next
           run_once: true
 

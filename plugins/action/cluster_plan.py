@@ -9,18 +9,22 @@ from typing import Any
 
 from ansible.plugins.action import VariableLayer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Action
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import cluster_name
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.other_machines import find_given
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import cut_off
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.deployed_secrets import list_team_writers
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.held_back import warn_of_held_back
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import PLAN, cluster_plan
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.questions import has_pending_changes
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.questions import has_pending_changes, report_plan
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import read_hosts_once
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.output import show_lines
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.result_files import clear_result, write_result
 
 Values = dict[str, Any]
 OPTIONS = {
-    "step": {"required": True, "choices": ["make", "conclude"]},
+    "step": {"required": True, "choices": ["begin", "make", "conclude"]},
+    "file": {"type": "path"},
     "components": {"type": "list", "elements": "str", "default": []},
     "operation": {"type": "str", "default": ""},
     "recover": {"type": "dict", "default": {}},
@@ -37,8 +41,11 @@ class ActionModule(Action):
         super().run(tmp, task_vars)
         _checked, options = self.validate_argument_spec(OPTIONS)
         variables = task_vars or {}
-        steps = {"make": self.make, "conclude": self.conclude}
+        steps = {"begin": self.begin, "make": self.make, "conclude": self.conclude}
         return {"changed": False, **steps[options["step"]](options, read_hosts_once(variables["hostvars"]), variables)}
+
+    def begin(self, options: Values, _hostvars: Any, _task_vars: Values) -> Values:
+        return clear_result("plan_file", options["file"])
 
     def make(self, options: Values, hostvars: Any, task_vars: Values) -> Values:
         tags = task_vars["ansible_run_tags"], task_vars["ansible_skip_tags"]
@@ -66,9 +73,20 @@ class ActionModule(Action):
             "__aurora_cluster_locks": any(then.values()),
         }
         self.register_host_variables(facts, VariableLayer.EPHEMERAL_FACT)
+        if options["file"] and then["refusals"]:  # the run ends before the step conclude
+            self.write(options["file"], plan, hostvars, task_vars)
         return then
 
-    def conclude(self, _options: Values, hostvars: Any, task_vars: Values) -> Values:
-        first = (task_vars["groups"].get("aurora_cluster") or [task_vars["inventory_hostname"]])[0]
-        warnings = warn_of_held_back(hostvars[first])
+    def conclude(self, options: Values, hostvars: Any, task_vars: Values) -> Values:
+        if options["file"] and (plan := find_given(hostvars, hostvars, PLAN)):
+            self.write(options["file"], plan, hostvars, task_vars)
+        warnings = self.list_warnings(hostvars, task_vars)
         return {**(show_lines(warnings) if warnings else {}), "is_pending": has_pending_changes(hostvars)}
+
+    def list_warnings(self, hostvars: Any, task_vars: Values) -> list[str]:
+        first = (task_vars["groups"].get("aurora_cluster") or [task_vars["inventory_hostname"]])[0]
+        return warn_of_held_back(hostvars[first])
+
+    def write(self, file: str, plan: Values, hostvars: Any, task_vars: Values) -> None:
+        result = {**report_plan(plain(plan)), "warnings": self.list_warnings(hostvars, task_vars)}
+        write_result(file, cluster_name(task_vars["groups"], hostvars), result)

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Asks one machine about the whole cluster, or a machine about its own view of an outage."""
+"""Asks one machine about the whole cluster, or a machine about its own view of an outage. Also writes status_file."""
 
 from __future__ import annotations
 
@@ -8,11 +8,18 @@ from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.routes import cluster_routes
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Action
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import cluster_members
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import cluster_members, cluster_name
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import answers
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import read_hosts_once
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.result_files import clear_result, write_result
 
 Values = dict[str, Any]
+# The documented keys of the filter cluster_status.
+FIELDS = (
+    *("headline", "problems", "advice", "symptoms", "unchecked", "warnings"),
+    *("machines", "components", "agents", "routes", "certificates", "backup_problem", "text"),
+)
 
 
 class ActionModule(Action):
@@ -23,8 +30,12 @@ class ActionModule(Action):
             "routes": self.ask_routes,
             "outage": self.examine_outage,
             "ensembles": self.try_ensembles,
+            "begin": self.begin,
+            "write": self.write,
         }
-        _checked, given = self.validate_argument_spec({"step": {"required": True, "choices": [*steps]}})
+        options = {"step": {"required": True, "choices": [*steps]}, "file": {"type": "path"}}
+        _checked, given = self.validate_argument_spec(options)
+        self.file = given["file"]
         variables = task_vars or {}
         return steps[given["step"]](read_hosts_once(variables["hostvars"]), variables)
 
@@ -47,3 +58,12 @@ class ActionModule(Action):
     def try_ensembles(self, hostvars: Any, task_vars: Values) -> Values:
         members = answers.list_members_to_reach(hostvars, task_vars["groups"], task_vars["inventory_hostname"])
         return self.call("outage_info", task_vars, members=members)
+
+    def begin(self, _hostvars: Any, _task_vars: Values) -> Values:
+        return clear_result("status_file", self.file)
+
+    def write(self, hostvars: Any, task_vars: Values) -> Values:
+        status = plain(task_vars["__aurora_cluster_status"])
+        result = {"healthy": not status["problems"], **{field: status[field] for field in FIELDS}}
+        write_result(self.file, cluster_name(task_vars["groups"], hostvars), result)
+        return {"changed": False}

@@ -53,7 +53,7 @@ RETURN:
         type: list
         elements: str
       symptoms:
-        description: All signs that the work suffers. They do not make the playbook fail.
+        description: All signs that the work suffers. They make the playbook fail only with C(status_fail_on_symptoms).
         type: list
         elements: dict
         version_added: 1.4.0

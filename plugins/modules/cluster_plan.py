@@ -10,15 +10,19 @@ author: The aurora.cluster authors (!UNKNOWN)
 version_added: 3.0.0
 short_description: (internal) Plan the changes of a playbook
 description:
-  - Compares the gathered facts with the inventory. It runs on the controller, and changes nothing.
+  - Compares the gathered facts with the inventory. It runs on the controller, and changes no machine.
 options:
   step:
     description:
+      - V(begin) deletes O(file).
       - V(make) gives the play's hosts the plan as a fact, and returns what must precede the first change.
       - V(conclude) warns of protections that the cluster lacks, and returns C(is_pending), whether C(site) has work to do.
     type: str
-    choices: [make, conclude]
+    choices: [begin, make, conclude]
     required: true
+  file:
+    description: Where to write the plan as JSON. V(make) writes a refused plan, and V(conclude) any other.
+    type: path
   components:
     description: The components to plan.
     type: list

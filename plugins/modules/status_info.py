@@ -10,7 +10,7 @@ author: The aurora.cluster authors (!UNKNOWN)
 version_added: 3.0.0
 short_description: (internal) Gather what the status needs besides each machine's facts
 description:
-  - Takes members and routes from the inventory, and returns the results of the modules that it calls. It changes nothing.
+  - Takes members and routes from the inventory, and returns the results of the modules that it calls. It changes no machine.
 options:
   step:
     description:
@@ -18,9 +18,13 @@ options:
       - V(routes) calls M(aurora.cluster.route_info) if there are routes.
       - V(outage) calls M(aurora.cluster.outage_info) for the play's machines, and for this machine's units that do not serve.
       - V(ensembles) calls that module only for the members of the ensembles.
+      - V(begin) deletes O(file), and V(write) writes the status there.
     type: str
-    choices: [cluster, routes, outage, ensembles]
+    choices: [cluster, routes, outage, ensembles, begin, write]
     required: true
+  file:
+    description: The JSON file on the controller.
+    type: path
 extends_documentation_fragment:
   - ansible.builtin.action_common_attributes
   - aurora.cluster.attributes

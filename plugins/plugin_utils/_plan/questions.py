@@ -9,6 +9,8 @@ from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.other_machines import find_given
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import PLAN
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import read_rows
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.table import list_records
 
 CHANGING = ["repair", "start", "restart", "install", "new"]
 
@@ -21,7 +23,21 @@ def select_rows(rows: Iterable[Mapping[str, Any]], **wanted: str | list[str]) ->
 
 def has_pending_changes(hostvars: Any) -> bool:
     """Return whether site.yml would change a component, a hosts file, a firewall or a node exporter."""
-    plan = find_given(hostvars, hostvars, PLAN, {})
+    return _is_pending(find_given(hostvars, hostvars, PLAN, {}))
+
+
+def _is_pending(plan: Mapping[str, Any]) -> bool:
     if any(row["state"] in CHANGING for row in plan.get("rows", [])):
         return True
     return bool(plan.get("hosts_files") or plan.get("firewalls") or plan.get("node_exporters", {}).get("missing"))
+
+
+def report_plan(plan: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the fields of plan_file that come from the plan."""
+    rows = read_rows([*plan["rows"], *plan["firewalls"]])
+    return {
+        "changes": _is_pending(plan),
+        "rows": list_records(rows, plan["hosts_files"], plan["node_exporters"]["missing"]),
+        "refusals": plan["refusals"],
+        "text": plan["table"],
+    }

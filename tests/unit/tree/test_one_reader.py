@@ -76,6 +76,8 @@ def find_in_template(text: str) -> Iterator[str]:
 def find_in_python(text: str) -> Iterator[str]:
     for node in ast.walk(ast.parse(text)):
         gets = isinstance(node, ast.Call) and getattr(node.func, "attr", "") == "get" and node.args
+        if gets and ast.unparse(node.func.value) == "self._task.args":  # a module's option, such as plan_file
+            continue
         key = node.args[0] if gets else node.slice if isinstance(node, ast.Subscript) else None
         if isinstance(key, ast.Constant) and key.value in CONVERTED - {"machines"}:  # also a key of many results
             yield f"{key.value} is read directly"
