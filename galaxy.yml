@@ -38,5 +38,6 @@ build_ignore:
   - requirements-dev.txt
   - site.yml
   - tests/[!c]* # config.yml stays, because a registry may run ansible-test
+  - tests/ci
   - tests/container
   - tools

@@ -92,7 +92,7 @@
     # The user edits the examples, so an existing file stays.
     - name: Find root's home directory, and the examples that are missing there
       ansible.builtin.command:
-        argv: "{{ ['sh', '-c', __script, 'sh'] + 'examples' | aurora.cluster._list_examples }}"
+        argv: "{{ ['sh', '-c', __script, 'sh'] + 'examples/shop' | aurora.cluster._list_examples }}"
         expand_argument_vars: false
       vars:
         __script: cd ~root && pwd && for name; do [ -e "$name" ] || [ -L "$name" ] || echo "$name"; done

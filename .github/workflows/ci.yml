@@ -49,7 +49,7 @@ jobs:
       fail-fast: false
       matrix:
         part: [states, layouts, embedded, exoscale, hosts, partial, roles, sources, default, secured, grow, drain, ha, aurora, shop, outages, interruptions,
-               lives, fresh]
+               lives, ci, fresh]
     container: *debian
     steps:
       - *git

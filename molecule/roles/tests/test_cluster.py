@@ -107,7 +107,7 @@ def record(*questions):
 
 def test_the_first_run_creates_the_cluster_and_its_encrypted_secrets():
     inventory, playbook = read_samples("docs/own-playbooks.md", "Use the roles")
-    [paths] = read_samples("docs/own-playbooks.md", "CI and AWX")
+    [paths] = read_samples("docs/ci.md", "AWX")
     write(HOME / "password", "open sesame\n")
     write(CHECKOUT / "ansible.cfg", "[defaults]\ninventory = inventory/hosts.yml\n[connection]\npipelining = true\n")
     write(CHECKOUT / "cluster.yml", playbook)

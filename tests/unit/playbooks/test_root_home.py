@@ -50,7 +50,8 @@ def test_only_the_missing_examples_are_copied(home):
     (home / "examples/shop").mkdir(parents=True)
     (home / "examples" / edited).write_bytes(b"mine")
     play(home, tasks)
-    assert read_files(home / "examples") == {**read_files(ROOT / "examples"), edited: b"mine"}
+    assert [path.name for path in (home / "examples").iterdir()] == ["shop"]
+    assert read_files(home / "examples/shop") == {**read_files(ROOT / "examples/shop"), Path(edited.name): b"mine"}
     assert "nothing changed" in play(home, tasks)
 
 

@@ -140,3 +140,8 @@ def test_troubleshooting_quotes_the_messages_of_the_source():
         return any(pattern.search(source) for source in sources)
 
     assert [quotation for quotation in sorted(quoted - MESSAGES_OF_OTHER_PROGRAMS) if not is_there(quotation)] == []
+
+
+def test_the_workflow_to_copy_is_the_one_that_the_long_test_runs():
+    workflow = (ROOT / "examples/project/.github/workflows/cluster.yml").read_text(encoding="utf-8")
+    assert workflow.replace("---\n", "```yaml\n", 1) + "```" in (ROOT / "docs/ci.md").read_text(encoding="utf-8")

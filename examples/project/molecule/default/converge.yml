@@ -1,0 +1,3 @@
+---
+- name: Deploy the cluster
+  ansible.builtin.import_playbook: aurora.cluster.site

@@ -1,0 +1,3 @@
+---
+- name: Create the container
+  ansible.builtin.import_playbook: aurora.cluster.provision

@@ -1,0 +1,3 @@
+---
+- name: Remove the container
+  ansible.builtin.import_playbook: aurora.cluster.destroy

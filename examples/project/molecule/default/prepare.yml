@@ -1,0 +1,3 @@
+---
+- name: Build the packages
+  ansible.builtin.import_playbook: aurora.cluster.packages
