@@ -15,8 +15,11 @@
         members: "{{ __own_groups | aurora.cluster.cluster_members(hostvars) }}"
         znodes: "{{ __znodes if groups['zookeeper'] | default([]) else {} }}"
         root: "{{ 'unchecked' if not __owns_root else 'open' if __is_root_open else 'closed' }}"
+        zookeeper_tls: "{{ hostvars | aurora.cluster._zookeeper_tls(groups) if __logs_in and __has_tls else {} }}"
         open_reading: "{{ 'aurora_scheduler_open_reading' | aurora.cluster._read }}"
       vars:
+        __logs_in: "{{ group_names | intersect(['mesos_master', 'mesos_slave', 'aurora_scheduler', 'devtools']) | length > 0 }}"
+        __has_tls: "{{ aurora_cluster_security | default('') | aurora.cluster._level == 'tls' }}"
         __own_groups: "{{ dict(group_names | product([[inventory_hostname]])) }}" # a machine examines only its own daemons
         __owns_root: "{{ 'zookeeper' in group_names and groups['mesos_master'] | default([]) | length > 0 }}"
         __is_root_open: "{{ '@' in groups | aurora.cluster.mesos_zk(hostvars) or 'zookeeper_open_root' | aurora.cluster._read }}"

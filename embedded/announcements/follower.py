@@ -137,6 +137,9 @@ class Follower:
 
     def update(self) -> None:
         """Bring `known` up to date. After an outage, an instance stays until it was seen again, or for HOLD seconds."""
+        if self._reader.has_missed_switch():
+            self.close()
+            self._connect()
         self.changed.clear()
         answered, now = self._read_stale(), time.monotonic()
         if answered != self.in_contact:

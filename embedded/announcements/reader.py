@@ -5,7 +5,6 @@ from __future__ import annotations
 
 import contextlib
 import json
-import socket
 import threading
 from collections.abc import Callable
 from pathlib import Path
@@ -13,8 +12,9 @@ from typing import Any
 
 from kazoo.client import KazooClient
 from kazoo.exceptions import KazooException, NoAuthError, NoNodeError
-from kazoo.handlers.threading import KazooTimeoutError, SequentialThreadingHandler
+from kazoo.handlers.threading import KazooTimeoutError
 
+from .kazoo_handler import Handler
 from .members import is_starting
 
 SESSION = 10  # seconds
@@ -33,24 +33,25 @@ def load_logins(path: Path) -> Logins:
         return []
 
 
-class ImpatientHandler(SequentialThreadingHandler):
-    """Kazoo would wait a whole session for a server that drops packets, before it tries the next server."""
-
-    def create_connection(self, *arguments: Any, **options: Any) -> socket.socket:
-        return super().create_connection(*arguments, **{**options, "timeout": ANSWER})
-
-
 class Reader:
     """Methods raise one of ERRORS if ZooKeeper does not answer, and NoAuthError if it refuses."""
 
     def __init__(self, ensemble: str, logins: Logins, watch: Callable[[Any], None] | None = None) -> None:
         """watch is called with each change of a job that was read. The caller starts `client`."""
         retry = {"max_tries": -1, "max_delay": 1}
+        # TLS also without a login: if only that port fails, executors lose their nodes, and the client port would show no instances.
+        self._handler = Handler(ensemble, wants_tls=True)
         self.client = KazooClient(
-            ensemble, timeout=SESSION, handler=ImpatientHandler(), connection_retry=retry, auth_data=logins
+            ensemble, timeout=SESSION, handler=self._handler, connection_retry=retry, auth_data=logins
         )
         self._watch = watch
         self._settled: dict[str, dict[tuple[int, str], bytes | None]] = {}
+
+    def has_missed_switch(self) -> bool:
+        """Return whether the machine has switched to TLS since this client connected."""
+        with contextlib.suppress(OSError):
+            return self._handler.is_plain and bool(self._handler.read_tls_ports())
+        return False
 
     def close(self) -> None:
         """End the session in the background, because a frozen server would block."""

@@ -63,7 +63,7 @@
   tasks:
     - name: Add the newer records to those of the backup
       aurora.cluster.aurora_run_records:
-        servers: "{{ groups['zookeeper'] | aurora.cluster.zk_endpoints(hostvars) }}"
+        servers: "{{ (groups['zookeeper'] | select('in', ansible_play_hosts))[:1] | aurora.cluster.zk_endpoints(hostvars) }}" # the login stays there
         path: "{{ hostvars | aurora.cluster.setting(groups, 'aurora_scheduler_serverset_path') }}@runs"
         add: "{{ __aurora_cluster_restore.work.records }}"
       delegate_to: "{{ groups['zookeeper'] | default([]) | select('in', ansible_play_hosts) | first | default(inventory_hostname) }}" # it has the login

@@ -12,7 +12,7 @@ from layouts.sample_project import Project
 from released_samples import RELEASED, load_sample
 
 SITE = "aurora.cluster.site"
-MASTERS = {"zookeeper", "mesos-master", "aurora-scheduler"}
+MASTERS = {"zookeeper", "zookeeper-tls", "mesos-master", "aurora-scheduler"}
 AGENT = {"mesos-agent", "thermos"}
 PROXY, BALANCER = "aurora-proxy", "cluster-balancer"
 # An inventory that joins other servers must name their level, and use their secrets.
@@ -95,7 +95,7 @@ def test_the_plays_of_the_roles_one_after_the_other(make_project):
     more = ["-i", "inventories/balancer.yml", "-i", "inventories/more.json", "-e", PACKAGES]
     running = set()
     for role, daemons in {
-        "zookeeper": {"zookeeper"},
+        "zookeeper": {"zookeeper", "zookeeper-tls"},
         "mesos_master": {"mesos-master"},
         "mesos_slave": AGENT,
         "aurora_scheduler": {"aurora-scheduler", PROXY},
@@ -178,7 +178,7 @@ def test_the_production_inventory(make_project):
 
 
 SIX = {
-    "zookeeper1": {"zookeeper"},
+    "zookeeper1": {"zookeeper", "zookeeper-tls"},
     "mesos-master": {"mesos-master"},
     "mesos-slave1": AGENT,
     "mesos-slave2": AGENT,

@@ -247,7 +247,7 @@ CASES = {
         f"{EXPORTERS}a,b,c cluster_monitoring",
         [row for component, hosts in LAYOUTS["large"].items() for row in rows(component, "".join(hosts), "new")],
         [
-            *each("start", "zookeeper", "abc"),
+            *each("start", "zookeeper zookeeper-tls", "abc"),
             *each("start", "mesos-master", "abc"),
             *each("start", "cluster-balancer cluster-balancer-watcher", "bc"),
             *each("start", "mesos-agent thermos", "bc"),
@@ -299,12 +299,11 @@ CASES = {
             for row in rows(name, "abc", "restart .*stop and start together")
         ],
         [
-            *(
-                event
-                for unit in ("zookeeper", "mesos-master")
-                for verb in ("stop", "start")
-                for event in each(verb, unit, "abc")
-            ),
+            *each("stop", "zookeeper", "abc"),
+            *each("start", "zookeeper", "abc"),
+            *each(RESTART, "zookeeper-tls", "abc"),
+            *each("stop", "mesos-master", "abc"),
+            *each("start", "mesos-master", "abc"),
             *each(RESTART, "mesos-agent", "bc"),
             # Among expired members, the leader has no last place.
             *each(RESTART, "aurora-scheduler aurora-proxy", "abc"),

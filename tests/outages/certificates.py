@@ -14,7 +14,7 @@ from outages import truth
 from outages.cluster import Cluster, require
 
 LIFE = datetime.timedelta(days=730)
-READERS = "zookeeper mesos-master mesos-agent thermos aurora-scheduler $(cd /etc/systemd/system; ls cluster-prom*)"
+READERS = "zookeeper zookeeper-tls mesos-master mesos-agent thermos aurora-scheduler $(cd /etc/systemd/system; ls cluster-prom*)"
 REPLACE = """
 import pathlib
 for file in pathlib.Path("/etc/aurora-cluster").glob("*.pem"):

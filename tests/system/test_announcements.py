@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 from balancer import Balancer, free_port, until
+from zookeeper_tls import Machine
 
 
 @pytest.fixture(scope="module")
@@ -82,3 +83,39 @@ def test_the_follower_recovers_when_the_name_of_zookeeper_resolves_again(package
         following = follow(package, place, "www/prod/web:")
     with following as follower:
         assert wait_for_servers(follower) == {"127.0.0.1:31003": "127.0.0.1"}
+
+
+def test_both_packages_have_the_same_handler():
+    embedded = Path(__file__).parents[2] / "embedded"
+    assert (
+        len({(embedded / name / "kazoo_handler.py").read_text() for name in ("announcements", "aurora/aurora/common")})
+        == 1
+    )
+
+
+def test_the_follower_switches_to_tls_and_keeps_its_instances_if_only_that_port_fails(
+    package, place, tmp_path, monkeypatch
+):
+    machine, port = Machine(tmp_path, "IP:127.0.0.1"), free_port()
+    monkeypatch.setattr(package.kazoo_handler, "TLS_FILE", machine.file)
+    monkeypatch.setattr(package.kazoo_handler, "AUTHORITY", machine.authority)
+    place.announce("www/prod/tls", 31004)
+    with follow(package, place, "www/prod/tls:") as follower:
+        servers = wait_for_servers(follower)
+        with machine.front(place.ensemble, port):
+            machine.switch([place.ensemble], port)
+            until("it has contact", lambda: follower.update() or follower.in_contact)
+        until("it has lost contact", lambda: follower.update() or not follower.in_contact)
+        place.zk.delete("/services/www/prod/tls", recursive=True)  # as when the executor's session expires
+        follower.update()
+        assert (follower.in_contact, [*follower.known.values()]) == (False, [servers])
+
+
+def test_kazoo_refuses_the_certificate_of_another_machine(package, place, tmp_path, monkeypatch):
+    machine, port = Machine(tmp_path, "DNS:other"), free_port()
+    monkeypatch.setattr(package.kazoo_handler, "TLS_FILE", machine.file)
+    monkeypatch.setattr(package.kazoo_handler, "AUTHORITY", machine.authority)
+    machine.switch([place.ensemble], port)
+    handler = package.kazoo_handler.Handler(f"{place.ensemble}/chroot", wants_tls=True)
+    with machine.front(place.ensemble, port), pytest.raises(OSError, match="mismatch"):
+        handler.create_connection(address=("127.0.0.1", place.zk_port))

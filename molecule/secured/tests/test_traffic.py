@@ -4,7 +4,9 @@
 from __future__ import annotations
 
 import contextlib
+import hashlib
 import itertools
+import re
 import secrets
 
 import pytest
@@ -27,7 +29,8 @@ from conftest import (
 from leaders import wait_for
 from traffic import Way, find_passwords, list_passwords
 
-ZOOKEEPER = 2181  # docs/security.md says so: Mesos' library shows ZooKeeper its password as it is
+# Files with the logins for ZooKeeper.
+DEPLOYED = {"mesos-master-zk": rb"zk://mesos:(.*)@", "credentials.json": rb'"executors": "(.*)"'}
 # Sends a made-up login to each address, in two packets that part in the middle of the password.
 SEND_DECOY = """
 import base64, socket, sys
@@ -89,6 +92,15 @@ def test_playbooks_call_a_scheduler_on_another_machine(tmp_path):
     assert drain.status == 0, drain.said
 
 
+def list_known() -> set[tuple[str, bytes]]:
+    """Return all passwords, with the one for ZooKeeper that follows from the executors'."""
+    passwords = PASSWORDS | list_passwords(SECRETS_DIRECTORY)
+    executors = [value for name, value in passwords if name.rpartition("/")[2] == "executors"]
+    return passwords | {
+        ("announcing", hashlib.sha256(b"zookeeper " + value).hexdigest().encode()) for value in executors
+    }
+
+
 def find_in_traffic() -> tuple[set[tuple[str, Way]], set[tuple[str, Way]]]:
     """Send a decoy between all machines, and return where it was found, and where the passwords were."""
     decoy, end = secrets.token_hex(16), secrets.token_hex(16)
@@ -98,20 +110,20 @@ def find_in_traffic() -> tuple[set[tuple[str, Way]], set[tuple[str, Way]]]:
     ask(ONE, 8081, f"/health?{end}")
     WATCHER.wait_for(end.encode())
     sent = WATCHER.read(since=min(path.stat().st_mtime for path in SECRETS_DIRECTORY.iterdir()))
-    passwords = PASSWORDS | list_passwords(SECRETS_DIRECTORY)
-    return find_passwords(sent, [("decoy", decoy.encode())]), find_passwords(sent, passwords)
+    return find_passwords(sent, [("decoy", decoy.encode())]), find_passwords(sent, list_known())
 
 
-def test_no_password_and_no_key_has_crossed_the_network_but_to_zookeeper():
+def test_no_password_and_no_key_has_crossed_the_network():
     try:
         decoys, found = find_in_traffic()
     except Exception as error:  # pytest's traceback would show the passwords among the arguments
         raise pytest.fail.Exception(f"The traffic is unknown: {error!r}", pytrace=False) from None
-    leaks = {(name, way) for name, way in found if way.port != ZOOKEEPER}
-    assert not leaks, f"Readable on the network: {describe(leaks)}"
+    assert not found, f"Readable on the network: {describe(found)}"
 
     ways = {Way(*pair, 8081) for pair in itertools.permutations(CLUSTER.addresses.values(), 2)}
     assert {way for _name, way in decoys} == ways, "the watcher does not see all machines"
-    to_zookeeper = {name.rpartition("/")[2] for name, _way in found}
-    assert to_zookeeper >= {"zookeeper_mesos", "zookeeper_aurora"}, "the watcher does not know the real passwords"
-    assert {name for name in to_zookeeper if not name.startswith("zookeeper_")} == set(), describe(found)
+    known = {value for _name, value in list_known()}
+    for path, pattern in DEPLOYED.items():
+        login = re.search(pattern, CLUSTER.machine(ONE).file(f"/etc/aurora-cluster/{path}").content)
+        if login[1] not in known:  # an assertion would show the passwords
+            pytest.fail(f"The watcher does not know the real password of {path}", pytrace=False)

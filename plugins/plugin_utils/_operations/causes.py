@@ -12,6 +12,7 @@ from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES, HELPERS
 from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import LEADING
+from ansible_collections.aurora.cluster.plugins.module_utils._look.zookeeper_tls import FRONT
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.disks import name_disk_fault
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.copied_agents import name_id_file
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import contradictions
@@ -87,6 +88,24 @@ def find_cuts(connections: Connections, answers: Answers) -> Iterator[Fault]:
         for peer in broken.pop(host):
             del broken[peer][host]
         yield Fault(host, Kind.CUT_OFF, f"cut off from {join_names(sorted(lost))} (from {lost[min(lost)]})")
+
+
+def find_tls_faults(hostvars: Any, groups: Groups, known: list[Fault]) -> tuple[list[Fault], bool]:
+    """Return the ZooKeeper servers whose TLS port fails for no known reason, and whether a machine gets TLS from no server."""
+    failed: dict[str, dict[str, str]] = {}
+    is_out = False
+    for host in groups.get("aurora_cluster", []):
+        errors = raw(hostvars, host).get("_common_machine", {}).get("zookeeper_tls", {}).get("faults", {})
+        is_out |= bool(errors) and len(errors) == len(groups.get("zookeeper", []))
+        for server, error in errors.items():
+            failed.setdefault(server, {})[host] = error
+    explained = {fault.host for fault in known if fault.unit == FRONT or fault.kind == Kind.EXPIRED}
+    faults = []
+    for server, errors in failed.items():
+        if server not in explained:
+            text = f"ZooKeeper answers, but its TLS port fails for {join_names([*errors])} ({errors[min(errors)]})"
+            faults.append(Fault(server, Kind.NO_TLS, text, "zookeeper"))
+    return faults, is_out
 
 
 def _judge_unit(unit: str, seen: Mapping[str, Any], answer: Mapping[str, Any] | None) -> tuple[Kind, str] | None:
@@ -247,7 +266,9 @@ def find_faults(
         if not faults and "/aurora" in raw(hostvars, host).get("_common_acls", {}).get("closed", []):
             text = "a run was left unfinished: the ACL of the znode /aurora, where services announce themselves, is not set"
             faults.append(Fault(host, Kind.UNFINISHED, text))
-    faults = _drop_consequences(faults, groups, list_leaderless(groups, answers))
+    tls_faults, is_out = find_tls_faults(hostvars, groups, faults)
+    leaderless = list_leaderless(groups, answers) + (["zookeeper"] if is_out else [])
+    faults = _drop_consequences(faults, groups, leaderless) + tls_faults
     explained = {fault.host for fault in faults if fault.kind not in SYMPTOMS + SEPARATE}
     faults = [fault for fault in faults if fault.kind not in SYMPTOMS or fault.host not in explained]
     return sorted(faults, key=lambda fault: fault.kind)

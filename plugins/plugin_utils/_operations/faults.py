@@ -17,6 +17,7 @@ class Kind(IntEnum):
     DISK = auto()
     NAMES = auto()
     CUT_OFF = auto()
+    NO_TLS = auto()  # at a ZooKeeper server whose client port answers
     DOUBTED = auto()
     LOST = auto()
     EXPIRED = auto()
@@ -42,6 +43,7 @@ SYMPTOMS = (Kind.DIFFERS, Kind.FAILS, Kind.IDLE)
 # These explain no other fault of their machine, and no other fault explains them.
 SEPARATE = (
     Kind.SILENT,
+    Kind.NO_TLS,
     Kind.REMOVED,
     Kind.GONE,
     Kind.BLOCKED,

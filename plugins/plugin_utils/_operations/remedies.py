@@ -81,6 +81,11 @@ def advise_on_machines(faults: list[Fault], local: bool) -> list[str]:
         steps.append(
             f"Repair the network, the firewall or the hosts file of {join_names(cut_off)}. Restart nothing: the daemons join again by themselves."
         )
+    if closed := _list_hosts(faults, Kind.NO_TLS):
+        steps.append(
+            f"Open ZooKeeper's TLS port (zookeeper_tls_port) of {join_names(closed)} to all machines. "
+            "If the error is about a certificate, or the port has changed, run aurora.cluster.site."
+        )
     for gone in (fault for fault in faults if fault.kind == Kind.GONE):
         steps.append(f"The agent registers as a new agent without its old id. On {gone.host}, run: rm {gone.path}")
     if bare := _list_hosts(faults, Kind.NO_OWN_EXECUTOR):

@@ -10,6 +10,8 @@ import re
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, HELD_PORTS, HELPERS
 from ansible_collections.aurora.cluster.plugins.module_utils._job_roles import DIRECTORY as JOB_ROLES
+from ansible_collections.aurora.cluster.plugins.module_utils._look.znodes import TLS_FILE
+from ansible_collections.aurora.cluster.plugins.module_utils._look.zookeeper_tls import FRONT
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.mounts import get_mounts
 
 RIGHTS = ("owner", "mode")  # differences that do not affect a running daemon
@@ -19,6 +21,7 @@ HARMLESS = {
     "/etc/aurora-cluster/aurora-executor-stop-delay",
     "/etc/needrestart/conf.d/aurora-cluster.conf",
     *map(HELD_PORTS.format, COMPONENTS),
+    TLS_FILE,
 }
 
 
@@ -121,8 +124,15 @@ def differences(seen: dict) -> list[str]:
     return found + seen.get("job_roles", {}).get("changes", [])
 
 
+def _without_front(seen: dict) -> dict:
+    """ZooKeeper keeps its vote, and its clients keep their sessions, while the TLS in front of it changes."""
+    daemons = {unit: daemon for unit, daemon in seen["daemons"].items() if unit != FRONT}
+    return {**seen, "daemons": daemons, "unwanted": [unit for unit in seen["unwanted"] if unit != FRONT]}
+
+
 def runs_on(seen: dict) -> bool:
     """Return whether all differences can be fixed without a restart: owners, modes, and the machine's own files, which no daemon reads."""
+    seen = _without_front(seen)
     daemons = list(seen["daemons"].values())
     found = {how for daemon in daemons for how in daemon["differs"].values()}
     return found <= {*RIGHTS} and not (
@@ -133,7 +143,7 @@ def runs_on(seen: dict) -> bool:
 def is_harmless(seen: dict) -> bool:
     """Return whether only such files differ that need no canary."""
     return set(seen["differs"]) <= HARMLESS and not differences(
-        {**seen, "differs": {}, "mounts": {}, "left_policy": False}
+        {**_without_front(seen), "differs": {}, "mounts": {}, "left_policy": False}
     )
 
 

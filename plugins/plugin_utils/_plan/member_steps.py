@@ -26,6 +26,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import (
     NEW,
     REPAIR,
     RESTART,
+    START,
     TURN_HALT,
     TURN_JOIN,
     TURN_ROLL,
@@ -67,7 +68,7 @@ def _choose_steps(row: Row, seen: Mapping[str, Any], group: list[str], recovery:
         steps.prepares, steps.stays_stopped = _list_preparations(row, entry), True
     elif phase:
         # So a new release can write its files while another member is down.
-        only_writes = (row.state, phase, entry) == (REPAIR, TURN_ROLL, DEPLOY) and is_harmless({**seen})
+        only_writes = row.state in (REPAIR, START) and (phase, entry) == (TURN_ROLL, DEPLOY) and is_harmless({**seen})
         if phase in (TURN_ROLL, TURN_JOIN) and not only_writes:
             steps.quorum_check = make_quorum_check(host, group, row.needs, excuses=phase == TURN_ROLL and not in_memory)
         steps.sets_aside = host in recovery.set_aside.get(component, [])

@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
+from ansible_collections.aurora.cluster.plugins.module_utils._look.zookeeper_tls import FRONT
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.difference import RIGHTS
 
 
@@ -23,7 +24,7 @@ def list_units_to_renew(seen: Mapping[str, Any], order: Mapping[str, Any], only_
 
 
 def describe_restarts(component: str, seen: Mapping[str, Any]) -> list[str]:
-    """Name the units that restart although the member's row says reload. Only the main daemon reloads, unless it hangs."""
+    """Name the units that restart although the member's row says reload or repair. Only the main daemon reloads, unless it hangs."""
     card = COMPONENTS[component]
-    units = list_units_to_renew(seen, {}, only_checks=True) if card.reloads else []
+    units = [unit for unit in list_units_to_renew(seen, {}, only_checks=True) if card.reloads or unit == FRONT]
     return [f"{unit} will restart" for unit in units if unit != card.units[0] or seen["daemons"][unit]["hangs"]]

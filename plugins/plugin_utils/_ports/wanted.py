@@ -11,6 +11,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._components import 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.routes import is_local, list_tcp_routes
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import has_observer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import may_have_proxy
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.zookeeper_tls import may_have_front
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.values import as_int
 
 Variables = Mapping[str, Any]
@@ -44,6 +45,8 @@ def wanted_ports(
                 continue
             number = as_int(hosts[host].get(variable, defaults.get(variable)))
             if variable == "aurora_scheduler_tls_port" and (number == 0 or not may_have_proxy(hosts[host])):
+                continue
+            if variable == "zookeeper_tls_port" and (number == 0 or not may_have_front(hosts[host], groups)):
                 continue
             if number is not None:
                 wanted.append((variable, number, unit))

@@ -16,6 +16,7 @@ import jinja2
 from ansible_collections.aurora.cluster.plugins.module_utils import _job_roles
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
 from ansible_collections.aurora.cluster.plugins.module_utils._look.look import meaning
+from ansible_collections.aurora.cluster.plugins.module_utils._look.znodes import TLS_FILE
 from ansible_collections.aurora.cluster.plugins.module_utils._netrc import describe_block
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.settings import holds_secret
 
@@ -117,6 +118,9 @@ class Component:
         self.daemons = about.get("daemons") or []
         self.files = {daemon["unit"]: daemon_files(daemon, machine["mark"], read) for daemon in self.daemons}
         self.own_files: Files = {**about.get("files", {}), **machine["files"]}
+        # ZooKeeper's turns come before all servers have TLS, and its own logins stay on the machine.
+        if about.get("component") == "zookeeper":
+            self.own_files.pop(TLS_FILE, None)
         self.programs = [program for daemon in self.daemons for program in daemon["programs"]]
         self.programs += about.get("programs", [])
 

@@ -20,6 +20,7 @@ from shutdown_watch import kill_after_shutdown
 from zookeeper_correction import correct_class_path
 
 CLASS_PATH_OPTIONS = ("-classpath", "-cp", "--class-path")
+TUNNEL = [sys.executable, "-BES", "/usr/local/lib/cluster-scheduler/zookeeper_tunnel.py"]
 
 
 def choose_java() -> str:
@@ -55,8 +56,9 @@ def main() -> None:
     if port and os.fork() == 0:
         kill_after_shutdown(pid, int(port[1]))
         return
+    command = [*(TUNNEL if port and "ZOOKEEPER_TUNNEL" in os.environ else []), java, *arguments]
     try:
-        os.execvp(java, [java, *arguments])  # Java takes the place of this process, so systemd signals Java itself
+        os.execvp(command[0], command)  # Java takes the place of this process, so systemd signals Java itself
     except OSError as error:
         sys.exit(
             f"Cannot start {java}: {error.strerror}. Check aurora_scheduler_java_home, and run aurora.cluster.site."

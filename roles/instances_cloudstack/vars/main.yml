@@ -68,4 +68,5 @@ __instances_cloudstack_asked:
 __instances_cloudstack_wanted: "{{ instances_cloudstack_machines | aurora.cluster._cloud_machines(**__instances_cloudstack_shared) }}"
 
 # One that is lost keeps no machine from being removed.
-__instances_cloudstack_public_key_file: "{{ instances_cloudstack_public_key_file | aurora.cluster._if_exists }}"
+__instances_cloudstack_public_key_file: "{{ instances_cloudstack_public_key_file
+  if instances_cloudstack_public_key_file | default('', true) | expanduser is exists else '' }}"

@@ -15,4 +15,5 @@ __instances_exoscale_shared:
 __instances_exoscale_wanted: "{{ instances_exoscale_machines | aurora.cluster._cloud_machines(**__instances_exoscale_shared) }}"
 
 # One that is lost keeps no machine from being removed.
-__instances_exoscale_public_key_file: "{{ instances_exoscale_public_key_file | aurora.cluster._if_exists }}"
+__instances_exoscale_public_key_file: "{{ instances_exoscale_public_key_file
+  if instances_exoscale_public_key_file | default('', true) | expanduser is exists else '' }}"

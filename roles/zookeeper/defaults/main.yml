@@ -21,6 +21,8 @@ zookeeper_classpath: >-
 # Which member of the ensemble this is, 1 to 255. A lone server needs none.
 zookeeper_id: 1
 zookeeper_client_port: 2181
+# With the level tls, logins go to this port; 0 turns it off.
+zookeeper_tls_port: 2191
 zookeeper_peer_port: 2888
 zookeeper_election_port: 3888
 

@@ -72,6 +72,7 @@ TASKS = {
     "roles/cluster_monitoring/tasks/_node_exporter.yml": (1, NAMED),
     "roles/cluster_monitoring/tasks/_remove_targets.yml": (1, "only a file with the labels that the role writes"),
     "roles/devtools/tasks/install.yml": (1, "links into the archive; the plan refuses links of the user's"),
+    "roles/zookeeper/tasks/_leave_tls_port.yml": (1, NAMED),
     "roles/firewall/tasks/_change.yml": (2, NAMED),
     "roles/firewall/tasks/main.yml": (1, NAMED),
     "roles/mesos_slave/tasks/leave.yml": (1, STATE),

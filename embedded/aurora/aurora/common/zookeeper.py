@@ -3,22 +3,14 @@
 
 import json
 import logging
-from typing import Any
 
 from kazoo.client import KazooClient
 from kazoo.exceptions import NoNodeError
-from kazoo.handlers.threading import SequentialThreadingHandler
 from kazoo.security import CREATOR_ALL_ACL, READ_ACL_UNSAFE
 
+from .kazoo_handler import CONNECT, Handler
+
 log = logging.getLogger("zookeeper")
-CONNECT = 2  # seconds for one server to accept a connection
-
-
-class QuickHandler(SequentialThreadingHandler):
-    """Kazoo would wait for a whole session before it tries the next server."""
-
-    def create_connection(self, *arguments: Any, **options: Any) -> Any:
-        return super().create_connection(*arguments, **{**options, "timeout": CONNECT})
 
 
 def connect(hosts, credentials=None, session=15, wait=300):
@@ -26,7 +18,7 @@ def connect(hosts, credentials=None, session=15, wait=300):
     how = {"connection_retry": {"max_tries": -1, "max_delay": 5}, "command_retry": {"max_tries": -1, "max_delay": 1}}
     if credentials:
         how.update(auth_data=[("digest", credentials)], default_acl=CREATOR_ALL_ACL + READ_ACL_UNSAFE)
-    client = KazooClient(hosts=hosts, timeout=session, handler=QuickHandler(), **how)
+    client = KazooClient(hosts=hosts, timeout=session, handler=Handler(hosts, bool(credentials)), **how)
     # A minority of silent servers may be asked first. Kazoo gives each its share of the session to answer.
     servers = len(client.hosts)
     client.start(wait + (servers - 1) // 2 * max(CONNECT, session / servers))

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import os
 from collections.abc import Iterable, Mapping
 from typing import Any
 
@@ -27,11 +26,6 @@ def complete_machines(
             {**defaults, **disk, **machine, "tags": {**tags, **machine.get("tags", {})}, "least_memory": memory}
         )
     return completed
-
-
-def keep_if_exists(path: str) -> str:
-    """The filter _if_exists: return a path on the controller unchanged, or "" if there is no such file."""
-    return path if path and os.path.exists(os.path.expanduser(path)) else ""
 
 
 def list_forwarded(machines: Iterable[Machine]) -> list[str]:

@@ -427,3 +427,30 @@ def test_warnings_follow_the_verdict_and_do_not_change_it(cluster, monkeypatch):
     verdict, route, launches = status["text"][:3]
     assert (verdict, route.split()[-1], launches) == ("example is healthy", "shop", "Warning: launches")
     assert dict(status["facts"])["Framework"].startswith("unknown")
+
+
+def fail_tls(cluster, servers):
+    for host in GROUP:
+        faults = {server: f"{server}:2191: no answer" for server in servers}
+        cluster[host]["_common_machine"]["zookeeper_tls"] = {"faults": faults}
+
+
+def test_a_closed_tls_port_of_zookeeper_is_the_cause_for_masters_without_a_leader(cluster):
+    fail_tls(cluster, "abc")
+    for host in GROUP:
+        put(cluster, host, "mesos_master")
+        put(cluster, host, "aurora_scheduler")
+    status = cluster_status(GROUPS, cluster, [])
+    said = "{0}: ZooKeeper answers, but its TLS port fails for a, b, c ({0}:2191: no answer)"
+    assert status["problems"] == [said.format(host) for host in GROUP]
+    assert [step.partition(" of ")[0] for step in status["advice"]] == [
+        "Open ZooKeeper's TLS port (zookeeper_tls_port)"
+    ]
+
+
+def test_a_stopped_front_of_zookeeper_is_named_once(cluster):
+    fail_tls(cluster, "a")
+    seen = cluster["a"]["ansible_facts"]["aurora_cluster_zookeeper"]
+    seen["daemons"]["zookeeper-tls.service"] = {**seen["daemons"]["zookeeper.service"], "active": False}
+    seen["units"].append("zookeeper-tls.service")
+    assert diagnose(cluster) == (["a: zookeeper-tls is stopped"], [SITE])
