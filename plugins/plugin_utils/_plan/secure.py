@@ -17,7 +17,8 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import R
 LEVELS = ("none", "authentication", "tls")
 # The components that take the first step. Agents and schedulers take no steps: they stop, and start again with the new settings.
 ACCEPT = ("zookeeper", "mesos_master")
-# Only ZooKeeper's servers authenticate to each other. That takes both steps, or no step for a single server.
+# Only ZooKeeper's servers authenticate to each other. That takes both steps.
+# A single server takes only the first, and only to get its TLS port before the first login.
 AMONG_THEMSELVES = "zookeeper"
 # The key with which an agent signs the tokens of its tasks' executors.
 EXECUTORS = "/etc/aurora-cluster/mesos-agent-executors"
@@ -124,10 +125,11 @@ def steps(deployed: Mapping[str, Mapping[str, str]], level: str, secrets: str) -
     ahead = {component for component, found in marks.items() if set(found) - {there}}
     result: dict = {"former": former, "accept": [], "switch": [], "to_do": bool(ahead)}
     for component, found in marks.items() if ahead else ():
-        if component == AMONG_THEMSELVES and len(found) == 1:
+        is_alone = component == AMONG_THEMSELVES and len(found) == 1
+        if is_alone and (level != "tls" or "mesos_master" not in marks):
             continue
         if component in ACCEPT and not [mark for mark in found if mark == there or mark.step == "switch"]:
             result["accept"].append(component)
-        if component == AMONG_THEMSELVES and there not in found:
+        if component == AMONG_THEMSELVES and not is_alone and there not in found:
             result["switch"].append(component)
     return result

@@ -39,8 +39,9 @@ BOTH, SWITCHING = ["zookeeper", "mesos_master"], ["zookeeper"]
         (cluster([""] * 3, [""] * 3), way("none", BOTH, SWITCHING)),
         (cluster([FORMER] * 3, [FORMER] * 3, FORMER), way("authentication", BOTH, SWITCHING)),
         (cluster([NEW] * 3, [NEW] * 3, NEW), way("tls", [], [], to_do=False)),
-        # A single server of ZooKeeper has nobody to prove itself to.
-        (cluster([""], [""]), way("none", ["mesos_master"], [])),
+        # A single server of ZooKeeper has nobody to prove itself to, but the masters need its TLS port.
+        (cluster([""], [""]), way("none", BOTH, [])),
+        ({"zookeeper": {"m0": ""}}, way("none", [], [])),
         # Runs that were cut off: in the first step, in the second, and in the last.
         (cluster([step("accept"), "", ""], [""] * 3), way("none", BOTH, SWITCHING)),
         (
@@ -53,6 +54,10 @@ BOTH, SWITCHING = ["zookeeper", "mesos_master"], ["zookeeper"]
 )
 def test_the_steps_that_are_left(deployed, expected):
     assert secure.steps(deployed, "tls", "new") == expected
+
+
+def test_without_tls_a_single_server_takes_no_step():
+    assert secure.steps(cluster([""], [""]), "authentication", "new") == way("none", ["mesos_master"], [])
 
 
 @pytest.mark.parametrize(
