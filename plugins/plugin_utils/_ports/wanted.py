@@ -11,8 +11,8 @@ from ansible_collections.aurora.cluster.plugins.module_utils._components import 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing.routes import is_local, list_tcp_routes
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import has_observer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import may_have_proxy
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.zookeeper_tls import may_have_front
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.values import as_int
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.zookeeper_tls import may_have_front
 
 Variables = Mapping[str, Any]
 # Further ports of ZooKeeper, by their names in zookeeper_options, each with the option for its address.

@@ -454,3 +454,9 @@ def test_a_stopped_front_of_zookeeper_is_named_once(cluster):
     seen["daemons"]["zookeeper-tls.service"] = {**seen["daemons"]["zookeeper.service"], "active": False}
     seen["units"].append("zookeeper-tls.service")
     assert diagnose(cluster) == (["a: zookeeper-tls is stopped"], [SITE])
+
+
+def test_a_cluster_from_before_zookeepers_front_is_healthy(cluster):
+    seen = cluster["a"]["ansible_facts"]["aurora_cluster_zookeeper"]
+    seen["daemons"]["zookeeper-tls.service"] = {**seen["daemons"]["zookeeper.service"], "active": False}
+    assert diagnose(cluster) == ([], [])

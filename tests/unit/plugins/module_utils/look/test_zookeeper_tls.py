@@ -8,7 +8,7 @@ import socket
 import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils._look import znodes, zookeeper_tls
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.zookeeper_tls import choose_tls
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import member_steps, states
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import difference, member_steps, states
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.recovery_terms import Request
 from members import GROUP, member
 from ports import free_port
@@ -128,3 +128,9 @@ def test_the_front_changes_without_a_restart_or_a_quorum(is_active, state):
     member_steps.finish_plan([row], looks, groups, Request())
     assert (row.state, row.steps.entry, row.steps.quorum_check) == (state, "_deploy", None)
     assert ("zookeeper-tls.service will restart" in row.reason) == is_active
+
+
+def test_a_stopped_server_is_down_although_its_front_runs():
+    seen = member("zookeeper", unit_active=False)
+    seen["daemons"][zookeeper_tls.FRONT] = {"active": True}
+    assert not difference.is_running(seen)
