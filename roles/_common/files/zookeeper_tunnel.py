@@ -27,7 +27,7 @@ Doors = dict[socket.socket, str]  # listening socket -> the server that it stand
 
 
 async def reach(server: str, servers: str) -> Connection:
-    """Each connection reads the machine's choice anew, so the switch to TLS restarts no daemon."""
+    """Each connection reads the machine's choice again, so the switch to TLS restarts no daemon."""
     host, _colon, client_port = server.rpartition(":")
     ports = znodes.read_tls_ports(servers)
     context, errors = znodes.create_tls_context() if ports else None, []

@@ -1,5 +1,5 @@
 ---
-# Clients never fall back. So before a server leaves its TLS port, all machines learn the new port too, or that there is none, whatever --limit says.
+# Clients never fall back. So before a server leaves its TLS port, all machines learn the new port too, or that TLS ends, whatever --limit says.
 - name: Gather facts about the machine
   ansible.builtin.include_role:
     name: aurora.cluster._common
@@ -22,7 +22,7 @@
   ignore_unreachable: true # a dead machine must not prevent the change, and a later run gives it the new port
   ignore_errors: true
 
-- name: Keep the TLS port if a running machine could not be told
+- name: Keep the TLS port if a running machine could not be prepared
   ansible.builtin.fail:
     msg: "{{ inventory_hostname }} keeps its TLS port, because {{ __failed[0].__client }} could not be prepared: {{ __failed[0].msg | default('') }}"
   vars:
