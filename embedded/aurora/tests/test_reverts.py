@@ -223,6 +223,7 @@ def test_a_canary_whose_update_is_forgotten_is_refused(run, world, canary):
         pytest.param([(1, 2), (2, 2), "add {}/0 1"], 0, [1, 1, 1], id="added since"),
         pytest.param([(1, 3), (2, 3), "kill {}/2"], 0, [1, 1], id="killed since"),
         pytest.param([(1, 3), "kill {}/2", (2, 3)], 0, [1, 1, 1], id="killed and back"),
+        pytest.param([(1, 3), (2, 3, "/1"), "kill {}/1", (3, 3)], 0, [1, 1, 1], id="canary killed and back"),
     ],
 )
 def test_to_returns_to_the_state_after_an_update(run, world, history, goal, expected):
@@ -280,6 +281,31 @@ def test_to_does_not_reach_into_a_former_job(run, world, start, forgotten):
         world.scheduler.forget(task)
     code, _out, err = run("job", "revert", KEY, "--to", list_ids(world)[0])
     assert (code, "was created again after" in err, versions(world)) == (6, True, {0: 3, 1: 3})
+
+
+def test_to_does_not_mix_a_former_job_with_a_larger_new_one(run, world):
+    for version in (1, 2):
+        ok(deploy(run, version, 2))
+    ok(run("job", "killall", KEY))
+    run.write(seconds=3, instances=3)
+    ok(run("job", "create", "--wait-until=RUNNING", KEY, "jobs.aurora"))
+    ok(deploy(run, 4, 3))
+    for task in world.scheduler.tasks("KILLED"):
+        world.scheduler.forget(task)
+    code, _out, err = run("job", "revert", KEY, "--to", list_ids(world)[0])
+    assert (versions(world), code, "was created again after" in err) == ({0: 4, 1: 4, 2: 4}, 6, True)
+
+
+@pytest.mark.parametrize("added", [0, 1])
+def test_to_passes_over_a_canary_that_was_killed(run, world, added):
+    for step in [(1, 3), (2, 3), (3, 3, "/2")]:
+        ok(deploy(run, *step))
+    ok(run("job", "kill", f"{KEY}/2"))
+    if added:
+        ok(run("job", "add", f"{KEY}/0", added))
+    world.turns()
+    ok(run("job", "revert", KEY, "--to", list_ids(world)[0]))
+    assert versions(world) == dict.fromkeys(range(2 + added), 1)
 
 
 class Model:

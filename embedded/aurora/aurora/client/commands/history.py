@@ -172,6 +172,9 @@ class History:
         past, other_job = Past(running, set()), f"{self.name} was created again after update {goal.name}"
         for record in self.records[: self.records.index(goal)]:
             if record.status != "ROLLED_BACK":
+                survivors = (record.wanted & {*past.instances}) - past.newcomers - self.list_added_since(record)
+                if survivors and not record.can_explain(past.instances):
+                    refuse(other_job)
                 past = self.undo(record, past)
                 if past.complete() == {}:
                     refuse(other_job)
