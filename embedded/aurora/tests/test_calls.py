@@ -4,6 +4,8 @@
 import http.client
 import json
 import socket
+import time
+import urllib.request
 
 import pytest
 from aurora.common import mesos
@@ -411,6 +413,15 @@ def test_metrics_have_the_size_of_the_jobs_and_its_limit(server):
     server.turn(1)
     values = json.loads(get(f"{server.url}/vars.json")[1])
     assert (6000 < values["jobs_used_bytes"] < 12000, values["jobs_limit_bytes"]) == (True, 32_000_000)
+
+
+def test_metrics_wait_for_a_scheduler_that_hangs_but_not_for_paced_writes(server):
+    """status gives this page 3 seconds, and a large job's restart pauses longer than that."""
+    with server.scheduler.lock:
+        with pytest.raises(TimeoutError):
+            urllib.request.urlopen(f"{server.url}/vars.json", timeout=0.3)
+        server.scheduler.store.due = time.monotonic() + 600
+        assert json.loads(get(f"{server.url}/vars.json")[1])["task_store_PENDING"] == 1
 
 
 def test_metrics_of_earlier_releases_are_there(server):

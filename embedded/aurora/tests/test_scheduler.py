@@ -46,7 +46,7 @@ SERVICE = {
 
 
 class Memory:
-    framework_id, size = "framework", 0
+    framework_id, size, due = "framework", 0, 0.0
 
     def __init__(self):
         self.tasks = TaskTable()

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The scheduler's HTTP: health, metrics, Aurora's calls, their JSON dialect, and the pages a person reads."""
 
-import collections
 import contextlib
 import json
 import logging
@@ -88,10 +87,8 @@ class Api(web.Handler):
 
     def metrics(self):
         """Names as upstream's."""
-        program, count, connected = self.program, {}, self.program.zk and self.program.zk.connected
-        if program.scheduler:
-            with program.scheduler.lock:
-                count = collections.Counter(task["status"] for task in program.scheduler.store.tasks.values())
+        program, connected = self.program, self.program.zk and self.program.zk.connected
+        count = program.scheduler.count_tasks() if program.scheduler else {}
         values = {"scheduler_version": VERSION, "framework_registered": int(program.state == "ACTIVE")}
         values |= {"jvm_uptime_secs": self.server.uptime(), "http_500_responses_events": self.server.errors}
         values["scheduler_backup_failed"] = program.scheduler.failed_backups if program.scheduler else 0
