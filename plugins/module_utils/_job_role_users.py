@@ -16,7 +16,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._paths import bring
 
 def prepare_job_roles(module: AnsibleModule, roles: dict, files: dict) -> dict[str, str]:
     """Create missing users and directories, and delete what removed roles have left. Return user or path -> its new state."""
-    if conflicts := _job_roles.find_conflicts(roles):
+    if conflicts := _job_roles.find_conflicts(roles) + _job_roles.find_obstacles(module.run_command, files):
         module.fail_json(msg=" ".join(conflicts), written=[])
     users, directories = _job_roles.find_new_users(roles), _job_roles.find_new_directories(roles)
     try:

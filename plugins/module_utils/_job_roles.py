@@ -19,10 +19,12 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._ownership import read_text
+from ansible_collections.aurora.cluster.plugins.module_utils._separation import find_obstacle
 
 # The executor and the observer read these paths too: embedded/aurora/aurora/common/job_roles.py.
 DIRECTORY = "/etc/aurora-cluster/job-roles"
 ROLES, LOGINS, SECRETS = (f"{DIRECTORY}/{name}" for name in ("roles.json", "logins.json", "secrets"))
+SEPARATED = f"{DIRECTORY}/separated"  # exists with mesos_slave_separate_roles
 COMMENT = "Aurora job role"  # of the users that the collection creates
 LOGINS_IN_PLAN = "the observer's logins"
 
@@ -95,6 +97,12 @@ def find_conflicts(roles: Mapping[str, Any]) -> list[str]:
             errors.append(_find_directory_conflict(path, role["uid"]) or _find_closed_parent(path, role["uid"]))
         found += [f"aurora_cluster_job_roles.{name}: {error}." for error in errors if error]
     return found
+
+
+def find_obstacles(run: Callable[..., tuple[int, str, str]], files: Collection[str]) -> list[str]:
+    """Return an error if tasks are to be separated, and cannot be. files: the paths of the wanted files."""
+    obstacle = find_obstacle(run) if SEPARATED in files else ""
+    return [f"aurora_cluster_job_roles: {obstacle}."] if obstacle else []
 
 
 def find_sudo_users(run: Callable[..., tuple[int, str, str]], roles: Mapping[str, Any]) -> list[str]:
@@ -176,7 +184,8 @@ def _name_file(path: str) -> str:
     role, _slash, secret = path.removeprefix(f"{SECRETS}/").partition("/")
     if role and secret:
         return f"secret {role}/{secret}"
-    return {ROLES: "the list of job roles", LOGINS: LOGINS_IN_PLAN}.get(path, path)
+    names = {ROLES: "the list of job roles", LOGINS: LOGINS_IN_PLAN, SEPARATED: "the separation of new tasks"}
+    return names.get(path, path)
 
 
 def describe_changes(roles: Mapping[str, Any], files: Collection[str], differs: Mapping[str, str]) -> list[str]:

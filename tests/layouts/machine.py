@@ -253,6 +253,12 @@ def apt_get(_name: str, *words: str) -> int:
     return 0
 
 
+def unshare(*_words: str) -> int:
+    """Pass the trial of a task's mounts. This root directory is no mount, so the real program would fail."""
+    print("private,slave")
+    return 0
+
+
 def nothing(*_words: str) -> int:
     return 0
 
@@ -265,6 +271,7 @@ HANDLERS = {
     "systemd-run": systemd.run_later,
     "systemd-sysusers": add_users,
     "nft": nft,
+    "unshare": unshare,
     "apt-get": apt_get,
     **dict.fromkeys(["apt-cache", "apt-mark", "journalctl", "runuser"], nothing),
 }

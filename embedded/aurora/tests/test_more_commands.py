@@ -301,9 +301,9 @@ def test_task_by_ssh(run, double, monkeypatch):
         == "agent1:  one\nagent1:  two\n"
     )
     assert run("task", "scp", "a", f"{KEY}/1:logs/b")[0] == 3
-    new = ["-o", "StrictHostKeyChecking=accept-new"]
+    new, umask = ["-o", "StrictHostKeyChecking=accept-new"], "test -e ../checkpoints/own-umask && umask 077"
     assert called == [
-        ["ssh", "-n", "-o", "LogLevel=ERROR", *new, "www-data@agent1", f"cd {path}/sandbox;echo 1 31001"],
+        ["ssh", "-n", "-o", "LogLevel=ERROR", *new, "www-data@agent1", f"cd {path}/sandbox;{umask};echo 1 31001"],
         ["scp", "-O", *new, "a", f"www-data@agent1:{path}/sandbox/logs/b"],
     ]
     agent |= {"decided": "true", "code": 255}

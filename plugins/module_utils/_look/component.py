@@ -87,7 +87,8 @@ def _add_files(run: look.Run, params: dict, seen: dict) -> None:
     seen["differs"] = {path: difference for path, difference in differences.items() if difference}
     if (roles := params.get("job_roles")) is not None:
         changes = _job_roles.describe_changes(roles, params["files"], seen["differs"])
-        seen["job_roles"] = {"changes": changes, "conflicts": _job_roles.find_conflicts(roles)}
+        conflicts = _job_roles.find_conflicts(roles) + _job_roles.find_obstacles(run, params["files"])
+        seen["job_roles"] = {"changes": changes, "conflicts": conflicts}
     if params.get("claim"):
         seen["ownership"] = Ownership(**params["claim"]).describe(run, list_changing(seen))
     if params.get("netrc"):  # after the ownership, because the rest of that file is the user's

@@ -11,9 +11,11 @@ from pathlib import PurePosixPath
 from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._job_roles import DIRECTORY, split_directory
+from ansible_collections.aurora.cluster.plugins.module_utils._separation import WAY_OUT
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import InvalidValueError, read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import effective_value
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import get_level
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.values import is_true
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import did_you_mean
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 
@@ -27,6 +29,12 @@ UNSAFE_FLAGS = {
     "enable_mesos_fetcher": "true",
     "allowed_container_types": "docker",
     "custom_executor_config": ".",
+}
+# What the agent's unit must allow its executors, in lower case: the usual name, and others that do as well.
+FOR_MOUNTS = {
+    "RestrictNamespaces": ("mnt",),
+    "CapabilityBoundingSet": ("cap_sys_admin",),
+    "SystemCallFilter": ("@mount", "mount", "@known"),
 }
 
 
@@ -71,6 +79,33 @@ def _find_agent_problems(roles: Variables, variables: Variables, defaults: Varia
                 yield f"{ROLES}: {name} is the user of a daemon ({variable}), so its tasks could read the cluster's passwords: choose another name"
 
 
+def _permits(value: object, needed: tuple[str, ...]) -> bool:
+    """Read a setting of systemd whose lines each allow some names or, after ~, forbid them. An empty line resets it."""
+    permitted = None
+    for line in value if isinstance(value, list) else [value]:
+        words = str(line).lower().replace("~", " ").split()
+        forbids = str(line).lstrip().startswith("~")
+        if not words or words[0] in ("no", "false", "off", "0"):
+            permitted = None
+        elif set(words) & set(needed):
+            permitted = not forbids
+        elif permitted is None:
+            permitted = forbids
+    return permitted is not False
+
+
+def _find_unit_problems(variables: Variables) -> Iterator[str]:
+    options = variables.get("mesos_slave_unit_options")
+    if not isinstance(options, dict) or not is_true(variables.get("mesos_slave_separate_roles", True)):
+        return
+    for setting, needed in FOR_MOUNTS.items():
+        if options.get(setting) is not None and not _permits(options[setting], needed):
+            yield (
+                f"mesos_slave_unit_options: {setting} would keep the executor from hiding other users' processes from a task: "
+                f"allow {needed[0]}, {WAY_OUT}"
+            )
+
+
 def _find_scheduler_problems(roles: Variables, logins: Variables, variables: Variables) -> Iterator[str]:
     users, options = (variables.get(f"aurora_scheduler_{name}") for name in ("users", "options"))
     for login in logins if isinstance(users, dict) else ():
@@ -113,6 +148,8 @@ def check_job_roles(
     private = any(role["logins"] or role["secrets"] for role in roles.values())
     for host in agents:
         for problem in _find_agent_problems(roles, hosts[host], defaults):
+            problems.add(problem, host)
+        for problem in _find_unit_problems(hosts[host]) if roles else ():
             problems.add(problem, host)
         method, version = (
             effective_value(hosts[host], defaults, f"mesos_slave_executor_{name}")

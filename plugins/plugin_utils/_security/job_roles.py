@@ -15,6 +15,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._job_roles import (
     LOGINS,
     ROLES,
     SECRETS,
+    SEPARATED,
     split_directory,
 )
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import agent_names
@@ -83,7 +84,9 @@ def list_agent_directories(
     ]
 
 
-def describe_for_agent(roles: Roles, logins: Mapping[str, str], secured: bool, machine: str = "") -> dict[str, Any]:
+def describe_for_agent(
+    roles: Roles, logins: Mapping[str, str], secured: bool, machine: str = "", separates: bool = True
+) -> dict[str, Any]:
     """The filter _job_roles_for_agent: return the keys job_roles, files and directories of the agent's description."""
     public = {name: _place_role(role, machine) for name, role in roles.items()}
     if not roles:
@@ -100,6 +103,8 @@ def describe_for_agent(roles: Roles, logins: Mapping[str, str], secured: bool, m
         ]
         files[LOGINS] = _describe_file(json.dumps({"credentials": members}, indent=2) + "\n", "0600")
     files[ROLES] = _describe_file(json.dumps(public, indent=2, sort_keys=True) + "\n", "0644")
+    if separates:
+        files[SEPARATED] = _describe_file("# Written by Ansible: mesos_slave_separate_roles\n", "0644")
     # They belong to root: a task must not be able to put a link where root writes a secret.
     modes = {DIRECTORY: "0711", **{f"{SECRETS}/{name}": "0755" for name in roles}}
     directories = {path: {"owner": "root", "group": "root", "mode": mode} for path, mode in modes.items()}

@@ -12,12 +12,19 @@ from .text import read_text
 
 # Below a task's run directory. It keeps the sandbox closed after the role was removed.
 PRIVATE = "checkpoints/private"
+# There too, if the task has the umask 077. `task run` and `task ssh` then take the same.
+OWN_UMASK = "checkpoints/own-umask"
 # The executor runs as root, so it marks the requests that it sends for a task. The observer does not treat them as root's.
 FOR_TASK = "X-Aurora-For-Task"
 
 
 def locate(name: str) -> Path:
     return Path(os.environ.get("AURORA_JOB_ROLES", "/etc/aurora-cluster/job-roles"), name)
+
+
+def are_separated() -> bool:
+    """Return whether the operator keeps the roles' processes and temporary files apart (mesos_slave_separate_roles)."""
+    return locate("separated").exists()
 
 
 def read_roles() -> dict[str, Any]:

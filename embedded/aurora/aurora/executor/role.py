@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a task of a declared role gets, and what it is refused."""
+"""What a task of a declared role gets, what it is refused, and what such roles mean for other tasks."""
 
 from __future__ import annotations
 
+import os
 import pwd
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -15,6 +16,7 @@ from .settings import Settings
 class Declared(NamedTuple):
     secrets: Path
     directories: list[str]  # the only places from which volumes may come
+    is_separated: bool = False
 
 
 def _find_refusal(given: Assignment, settings: Settings, name: str, role: dict[str, Any]) -> str:
@@ -44,4 +46,14 @@ def admit(given: Assignment, settings: Settings) -> Declared | None:
         return None
     if refusal := _find_refusal(given, settings, name, role):
         raise JobError(f"Task refused: {name} is a declared role (aurora_cluster_job_roles), but {refusal}.")
-    return Declared(job_roles.locate(f"secrets/{name}"), role["directories"])
+    return Declared(job_roles.locate(f"secrets/{name}"), role["directories"], job_roles.are_separated())
+
+
+def needs_hiding(given: Assignment, settings: Settings) -> bool:
+    """Return whether other users' processes must be hidden from a task. Root could uncover them, and may want to mount."""
+    name = settings.user_of(given.role)
+    try:
+        uid = pwd.getpwnam(name).pw_uid if name else os.geteuid()
+    except KeyError:
+        return False  # the sandbox refuses the task
+    return uid != 0 and job_roles.are_separated()

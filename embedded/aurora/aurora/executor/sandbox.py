@@ -8,7 +8,7 @@ import pwd
 from pathlib import Path
 from typing import Any
 
-from ..common.job_roles import PRIVATE
+from ..common.job_roles import OWN_UMASK, PRIVATE
 from .job import JobError
 from .role import Declared
 
@@ -37,6 +37,9 @@ class Sandbox:
             raise JobError(f"Task started with unknown user. User {role} does not exist on this agent.") from None
         self.run, self.path = Path(run), Path(run) / "sandbox"
         self.declared = declared
+        is_separated = declared and declared.is_separated
+        # All roles share /tmp. Even the group gets nothing, because adopted users can have a group in common.
+        self.umask = 0o077 if is_separated else 0o022
         self.places = [self.path]  # where the task writes
         self.inherited = executors() if preserve_env else {"PATH": os.environ.get("PATH", os.defpath)}
         try:
@@ -48,6 +51,8 @@ class Sandbox:
             (self.run / "checkpoints").mkdir(exist_ok=True)
             if declared:
                 (self.run / PRIVATE).touch()
+            if is_separated:
+                (self.run / OWN_UMASK).touch()
         except OSError as error:
             raise JobError(f"Failed to initialize sandbox: {error}") from None
 
@@ -60,9 +65,9 @@ class Sandbox:
     def identity(self) -> dict[str, Any]:
         """Return what makes subprocess run a command as the task's user."""
         if self.user.pw_uid == os.geteuid():
-            return {"umask": 0o022}
+            return {"umask": self.umask}
         groups = os.getgrouplist(self.user.pw_name, self.user.pw_gid)
-        return {"umask": 0o022, "user": self.user.pw_uid, "group": self.user.pw_gid, "extra_groups": groups}
+        return {"umask": self.umask, "user": self.user.pw_uid, "group": self.user.pw_gid, "extra_groups": groups}
 
     def command(self, words: list[str]) -> list[str]:
         """Return a shell's command line, [SHELL, -c, SCRIPT, SHELL, …], as it is run for the task."""

@@ -9,6 +9,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
+from ...common.job_roles import OWN_UMASK
 from ..clusters import entry_of
 from ..exit_codes import BAD_CONFIG, BAD_PARAMETER, FAILED, Exit, tell
 from .command import LIVE, Command, Task, parse
@@ -50,7 +51,11 @@ def words(text: str | None) -> list[str]:
 
 
 def inside(command: Command, task: Task, text: str) -> str:
-    return f"cd {sandbox(command.cluster, task, command.options.executor_sandbox)};{filled(text, task)}"
+    """The role's user gets the task's umask. Another user's files must stay readable for the task."""
+    whole = command.options.executor_sandbox
+    is_own = command.options.ssh_user in (None, "", command.job["role"])
+    umask = f"test -e {'' if whole else '../'}{OWN_UMASK} && umask 077;" if is_own else ""
+    return f"cd {sandbox(command.cluster, task, whole)};{umask}{filled(text, task)}"
 
 
 def login(command: Command, task: Task) -> str:

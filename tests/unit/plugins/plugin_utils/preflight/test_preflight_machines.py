@@ -452,3 +452,8 @@ def test_the_upstream_scheduler_needs_the_machines_own_name():
     [problem], _warnings = said_of(machine, {**embedded, "aurora_scheduler_release": "0.25.0"}, ["aurora_scheduler"])
     assert "own host name two" in problem
     assert "hosts_aliases: [two]" in problem
+
+
+def test_an_agent_that_cannot_separate_tasks_is_refused():
+    [line] = said_of({"separation_obstacle": "/ is not a shared mount"}, {}, ["mesos_slave"])[0]
+    assert "/ is not a shared mount" in line

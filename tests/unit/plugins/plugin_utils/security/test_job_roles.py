@@ -11,6 +11,7 @@ import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils import _job_roles as on_agent
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import find_problems, read
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import load_roles
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.asked import separates_tasks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.job_roles import LOGINS, ROLES, check_job_roles
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security import job_roles
@@ -98,6 +99,30 @@ def test_without_roles_an_agent_gets_nothing():
     assert not any(job_roles.describe_for_agent({}, {"ann": "x"}, True).values())
 
 
+def test_one_variable_keeps_tasks_together():
+    assert on_agent.SEPARATED not in job_roles.describe_for_agent(read(SECURED, ROLES), {}, True, "a", False)["files"]
+    agent = {**SECURED, "group_names": ["mesos_slave"]}
+    changes = ({}, {"mesos_slave_separate_roles": "no"}, {ROLES: {}}, {"group_names": ["devtools"]})
+    assert [separates_tasks({**agent, **change}) for change in changes] == [True, False, False, False]
+
+
+@pytest.mark.parametrize(
+    ("setting", "refused", "accepted"),
+    [
+        ("RestrictNamespaces", [True, "yes", "~mnt net", "net"], [False, "no", "", "mnt", "~user"]),
+        ("CapabilityBoundingSet", ["~CAP_SYS_ADMIN", "CAP_KILL"], ["~CAP_SYS_TIME", ["CAP_KILL", "CAP_SYS_ADMIN"]]),
+        ("SystemCallFilter", ["@system-service", ["~@reboot", "~@mount"]], ["~@reboot", "@system-service @mount"]),
+    ],
+)
+def test_preflight_refuses_a_unit_whose_executors_cannot_mount(setting, refused, accepted):
+    for value in refused:
+        agent = {"mesos_slave_unit_options": {setting: value}}
+        assert f"{setting} would keep the executor" in check(agent)[0][0], value
+        assert check({**agent, "mesos_slave_separate_roles": "false"})[0] == []
+    for value in accepted:
+        assert check({"mesos_slave_unit_options": {setting: value}})[0] == [], value
+
+
 def test_only_the_role_reads_its_secrets():
     files = job_roles.describe_for_agent(read(SECURED, ROLES), SECURED[LOGINS], True)["files"]
     rights = {os.path.basename(path): (file["owner"], file["mode"], file["secret"]) for path, file in files.items()}
@@ -105,6 +130,7 @@ def test_only_the_role_reads_its_secrets():
         "key": ("shop", "0400", True),
         "logins.json": ("root", "0600", True),
         "roles.json": ("root", "0644", False),
+        "separated": ("root", "0644", False),
     }
     assert json.loads(files[on_agent.ROLES]["content"]) == {"shop": {"uid": 2001, "directories": ["/srv/shop"]}}
 
