@@ -7,3 +7,5 @@ aurora_cluster_write_secrets: true # the scenario may run with CI set
 ansible_timeout: 120
 hello_world_timeout: 900
 mesos_slave_options: {executor_registration_timeout: 10mins}
+# For tests/test_teams_apart.py.
+aurora_cluster_job_roles: {shop: {uid: 2001, secrets: {database: shop-database-4711}}}

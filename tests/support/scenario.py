@@ -20,7 +20,7 @@ import pytest
 import testinfra
 from run_ansible import PREFIX, run_ansible
 
-pytest.register_assert_rewrite("finished_work", "team_week")
+pytest.register_assert_rewrite("finished_work", "marked_secret", "team_week")
 
 ROOT = Path(__file__).parents[2]
 # Without run_ansible.py's stand-in for ansible-playbook: killing the stand-in would not end its run.
