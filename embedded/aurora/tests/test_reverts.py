@@ -283,6 +283,16 @@ def test_to_does_not_reach_into_a_former_job(run, world, start, forgotten):
     assert (code, "was created again after" in err, versions(world)) == (6, True, {0: 3, 1: 3})
 
 
+def test_to_finds_the_copy_of_an_added_instance_that_is_gone(run, world):
+    for step in [(1, 2), (2, 3, "/2")]:
+        ok(deploy(run, *step))
+    for step in (("add", f"{KEY}/2", 1), ("kill", f"{KEY}/2")):
+        ok(run("job", *step))
+        world.turns()
+    ok(run("job", "revert", KEY, "--to", list_ids(world)[0]))
+    assert {*versions(world).values()} == {1}
+
+
 def test_to_does_not_mix_a_former_job_with_a_larger_new_one(run, world):
     for version in (1, 2):
         ok(deploy(run, version, 2))

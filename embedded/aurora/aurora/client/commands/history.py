@@ -176,6 +176,11 @@ class History:
                 if survivors and not record.can_explain(past.instances):
                     refuse(other_job)
                 past = self.undo(record, past)
+                if not record.replaced:  # `job add` may have copied an instance that the update has added
+                    versions = index_versions(past.instances)
+                    past.newcomers |= {
+                        i for i in self.list_added_since(record) if versions.get(i, []) == record.version
+                    }
                 if past.complete() == {}:
                     refuse(other_job)
         if not goal.can_explain(past.instances):
