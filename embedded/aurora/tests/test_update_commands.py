@@ -41,6 +41,15 @@ def test_diff_exits_with_1_for_each_kind_of_difference(run, world):
     assert run("job", "diff", "--exit-code", KEY, "missing.aurora")[0] == 3
 
 
+def test_an_error_of_the_system_is_no_difference(run, monkeypatch):
+    ok(run("update", "start", "--wait", KEY, "jobs.aurora"))
+    run.write(seconds=61)
+    monkeypatch.setenv("DIFF_VIEWER", "no-such-viewer")
+    monkeypatch.setattr("aurora.client.commands.program.discard", lambda _stream: None)  # pytest's has no descriptor
+    code, _out, err = run("job", "diff", "--exit-code", KEY, "jobs.aurora")
+    assert (code, "no-such-viewer" in err) == (20, True)
+
+
 def test_diff_exits_with_1_for_another_schedule(run, tmp_path):
     file, key = tmp_path / "jobs.aurora", KEY.replace("hello", "once")
     file.write_text(file.read_text().replace("max_task_failures=3", "cron_schedule='{{minute}} 0 1 1 *'"))

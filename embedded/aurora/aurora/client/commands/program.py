@@ -149,6 +149,9 @@ def run(prog: str, commands: Commands, read: Callable[[list[str]], list[str]] = 
         sys.exit(error.code)
     except OSError as error:  # of the output
         discard(sys.stdout)
+        if "--exit-code" in words:  # 1 would mean a difference
+            print(f"{prog}: {error}", file=sys.stderr)
+            sys.exit(UNKNOWN)
         sys.exit(0 if only_prints and isinstance(error, BrokenPipeError) else f"{prog}: {error}")
     except KeyboardInterrupt:
         sys.exit(INTERRUPTED)  # as shells say it
