@@ -2,6 +2,7 @@
 // mesos-master: puts the master together in the order of Mesos' own main program.
 #include "failed_write.hpp"
 #include "launcher.hpp"
+#include "log_members.hpp"
 #include <cerrno>
 #include <cstdio>
 #include <sys/stat.h>
@@ -47,6 +48,7 @@ static mesos::log::Log* createLog(const FlagSet& flags, const OptionalString& zk
   if (workDir.isNone()) die("--work_dir is missing: the replicated_log registry needs it");
   makeDirectories(workDir.get(), "--work_dir");
   exitOnFailedWrite();
+  admitOnlyLogMembers();
   const String path = workDir.get() + "/replicated_log";
   const bool autoInitialize = flags.get<bool>("log_auto_initialize");
   const OptionalString prefix(String("registrar/"));

@@ -9,6 +9,7 @@ import json
 import os
 import pathlib
 import signal
+import socket
 import subprocess
 import sys
 import time
@@ -24,6 +25,7 @@ HERE = pathlib.Path(__file__).resolve().parent
 REPOSITORY = HERE.parents[2]
 PACKAGES = REPOSITORY / ".cache/packages"
 ADDRESS = "127.0.0.71"
+ZOOKEEPER = "/usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar"
 sys.path[:0] = [str(HERE), str(HERE.parent)]
 
 import build
@@ -180,6 +182,22 @@ def cluster(root, tmp_path_factory):
         cluster.stop()
         left = kill_leftovers(cluster.directory)
     assert not left, f"processes were left behind: {left}"
+
+
+@pytest.fixture
+def zookeeper(tmp_path):
+    port = free_port()
+    (tmp_path / "zoo.cfg").write_text(
+        f"tickTime=500\ndataDir={tmp_path}/zookeeper\nclientPortAddress={ADDRESS}\nclientPort={port}\n"
+        "admin.enableServer=false\n"
+    )
+    main = "org.apache.zookeeper.server.quorum.QuorumPeerMain"
+    daemon = Daemon("zookeeper", ["java", "-Xmx128m", "-cp", ZOOKEEPER, main, tmp_path / "zoo.cfg"], tmp_path)
+    try:
+        wait_for("ZooKeeper listens", lambda: socket.create_connection((ADDRESS, port)).close() is None)
+        yield f"{ADDRESS}:{port}"
+    finally:
+        daemon.stop()
 
 
 @pytest.fixture(scope="session")

@@ -8,13 +8,10 @@ import os
 import pathlib
 import resource
 import signal
-import socket
 import subprocess
 
 import pytest
-from conftest import ADDRESS, HERE, Cluster, Daemon, clean_environment, free_port, wait_for
-
-ZOOKEEPER = "/usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar"
+from conftest import HERE, Cluster, clean_environment, wait_for
 
 
 class Program:
@@ -109,22 +106,6 @@ def test_a_busy_scheduler_needs_no_more_memory_with_time(framework):
     assert program.end()[0] == 0
     assert len(sizes) >= 4
     assert max(sizes[2:]) < 1.2 * sizes[1], sizes
-
-
-@pytest.fixture
-def zookeeper(tmp_path):
-    port = free_port()
-    (tmp_path / "zoo.cfg").write_text(
-        f"tickTime=500\ndataDir={tmp_path}/zookeeper\nclientPortAddress={ADDRESS}\nclientPort={port}\n"
-        "admin.enableServer=false\n"
-    )
-    main = "org.apache.zookeeper.server.quorum.QuorumPeerMain"
-    daemon = Daemon("zookeeper", ["java", "-Xmx128m", "-cp", ZOOKEEPER, main, tmp_path / "zoo.cfg"], tmp_path)
-    try:
-        wait_for("ZooKeeper listens", lambda: socket.create_connection((ADDRESS, port)).close() is None)
-        yield f"{ADDRESS}:{port}"
-    finally:
-        daemon.stop()
 
 
 @pytest.mark.slow
