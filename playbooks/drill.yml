@@ -101,6 +101,10 @@
           when: ansible_play_batch | length == 0
           run_once: true
 
+- name: Check the guard of the schedulers
+  ansible.builtin.import_playbook: plays/check_guard.yml
+  vars: {_run_as_deployed: true}
+
 - name: Run the drill
   hosts: aurora_cluster
   gather_facts: false

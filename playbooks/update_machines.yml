@@ -48,6 +48,10 @@
     _run_planned: false
     _run_shown: false
 
+- name: Check the guard of the schedulers
+  ansible.builtin.import_playbook: plays/check_guard.yml
+  vars: {_run_as_deployed: true}
+
 - name: Plan the updates
   hosts: aurora_cluster
   gather_facts: false

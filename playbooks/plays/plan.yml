@@ -81,6 +81,9 @@
           when: ansible_play_batch | length == 0
           run_once: true
 
+- name: Check the guard of the schedulers that will restart
+  ansible.builtin.import_playbook: check_guard.yml
+
 # A task that every machine skips takes as long as a task that runs.
 - name: Lock the cluster and refuse changes that would cause data loss
   hosts: "{{ query('aurora.cluster.plan', 'lock_holders', '__aurora_cluster_locks') }}"

@@ -12,7 +12,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_repor
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import cluster_name
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.other_machines import find_given
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import cut_off
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import cut_off, guards
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.deployed_secrets import list_team_writers
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.held_back import warn_of_held_back
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.plan import PLAN, cluster_plan
@@ -67,7 +67,10 @@ class ActionModule(Action):
             "refusals": plan["refusals"] if options["planned"] else [],
             "team_writers": list_team_writers(configured, *tags),
         }
+        acts = has_work and options["planned"] and not plan["refusals"]
+        restarts = acts and list_team_writers([guards.SCHEDULER], *tags)  # unless the tags leave out the schedulers
         facts = {
+            guards.RESTARTING: guards.list_restarting(plan, hostvars) if restarts else [],
             PLAN: plain(plan),
             "__aurora_cluster_planned": time.time(),
             "__aurora_cluster_locks": any(then.values()),

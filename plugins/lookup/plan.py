@@ -38,6 +38,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_repor
 from ansible_collections.aurora.cluster.plugins.plugin_utils._monitoring import monitored
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import answers
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import (
+    guards,
     hosts_of_plays,
     lock_holders,
     machine_updates,
@@ -70,6 +71,7 @@ SELECTIONS: dict[str, Callable[..., list[Any]]] = {
     "with_release": hosts_of_plays.list_hosts_with_release,
     "writing_for_others": hosts_of_plays.list_telling_hosts,
     "early_lock_holders": lock_holders.list_early_holders,
+    "guarded": guards.list_guarded,
     "lock_holders": lock_holders.lock_hosts,
     "other_lock_holders": lock_holders.list_other_holders,
     "to_unlock": lock_holders.list_hosts_to_unlock,

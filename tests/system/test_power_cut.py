@@ -174,17 +174,14 @@ def test_a_release_survives_and_an_emptied_release_is_downloaded_again(disk, mon
     assert disk.cut_power()[release.path.name] == b"package"
 
 
-def test_emptied_classes_of_the_guard_are_compiled_again(disk, monkeypatch):
-    guard = put(disk, "guard/0123/aurora/Guard.class", "")
+def test_the_compiled_guard_is_on_the_disk(disk, monkeypatch):
+    guard = put(disk, "guard/0123.jar", "")
     monkeypatch.setattr(scheduler_guard, "CLASSES", str(disk.path / "guard"))
 
-    def compile_unless_kept(*_command, **_options):
-        if not guard.parents[1].exists():
-            guard.parent.mkdir(parents=True)
-            guard.write_text("class")
+    def compile_again(*_command, **_options):
+        guard.write_text("class")
         return 0, "", ""
 
-    scheduler_guard.compile_guard(
-        SimpleNamespace(params={"java_home": "", "scripts": []}, run_command=compile_unless_kept)
-    )
-    assert disk.cut_power() == {"guard/0123/aurora/Guard.class": b"class"}
+    module = SimpleNamespace(params={"keep": True}, check_mode=False, run_command=compile_again)
+    scheduler_guard.compile_guard(module, "", "", [])
+    assert disk.cut_power() == {"guard/0123.jar": b"class"}

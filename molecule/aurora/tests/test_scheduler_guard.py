@@ -173,6 +173,7 @@ def test_a_scheduler_without_the_guard_warns_and_gives_members_no_more_rights(va
         java,
     )
     changed = {**variables, "aurora_scheduler_java_home": "/opt/java", "aurora_scheduler_open_admin_pages": True}
+    changed["aurora_scheduler_allow_unguarded"] = True
     said = play("site", **changed)
     assert "three: the guard does not compile" in said
     assert "The reason: no compiler" in said

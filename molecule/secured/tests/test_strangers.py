@@ -12,8 +12,6 @@ from conftest import AGENTS, CLUSTER, JOB, MASTERS, ONE, OPERATOR, SCHEDULERS, T
 
 # What Mesos asks nobody for a password: that it is alive, which version it is, who leads, and the machine's load.
 OPEN = {"/master/health", "/master/redirect", "/slave(1)/health", "/system/stats.json", "/version"}
-# Mesos 1.11 knows no password for providers of resources, and no way to turn them off (docs/security.md).
-MISSING = {"/slave(1)/api/v1/resource_provider"}
 
 WALK = """
 import json
@@ -49,7 +47,7 @@ def test_mesos_answers_a_stranger_nothing(name, port, process):
     paths = {f"/{known['id']}{endpoint['name']}".rstrip("/") for known in listed for endpoint in known["endpoints"]}
     assert f"/{process}/state" in paths
     for body in (None, b"{}"):
-        answers = {path: ask(name, port, path, body=body)[0] for path in paths - OPEN - MISSING}
+        answers = {path: ask(name, port, path, body=body)[0] for path in paths - OPEN}
         assert set(answers.values()) == {401}, answers
     assert ask(name, port, f"/{process}/state", login="operator:guessed")[0] == 401
     assert ask(name, port, f"/{process}/flags", login=OPERATOR)[0] == 200

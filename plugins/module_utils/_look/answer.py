@@ -7,7 +7,13 @@ from __future__ import annotations
 import socket
 from functools import partial
 
-from ansible_collections.aurora.cluster.plugins.module_utils._look import hanging, listening, loopback, proxy
+from ansible_collections.aurora.cluster.plugins.module_utils._look import (
+    hanging,
+    listening,
+    loopback,
+    proxy,
+    scheduler_guard,
+)
 from ansible_collections.aurora.cluster.plugins.module_utils._look.ask import ask
 from ansible_collections.aurora.cluster.plugins.module_utils._look.unit import Run
 
@@ -45,6 +51,9 @@ def ask_daemon(run: Run, params: dict, unit: str, seen: dict) -> dict | None:
         seen["daemons"][proxy.PROXY]["unchecked"] = passage.unchecked
         if passage.fault and question()["mode"] in ANSWERING:  # otherwise the scheduler has just ended
             seen["daemons"][proxy.PROXY]["hangs"] = passage.fault
+    if asked.get("guard") and answer["mode"] in ANSWERING and scheduler_guard.ask_for_guard(host, port, 5) is False:
+        daemon["unguarded"] = True
+        daemon["unread"] = daemon["unread"] or scheduler_guard.UNGUARDED  # site restarts it, and fails if it stays so
     if is_astray:
         loopback.note_loopback(daemon, bound, asked["host"], asked["address"] or "")
     return answer

@@ -22,6 +22,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look import (
 )
 from ansible_collections.aurora.cluster.plugins.module_utils._look.answer import ask_daemon
 from ansible_collections.aurora.cluster.plugins.module_utils._look.data import list_their_data, state_of
+from ansible_collections.aurora.cluster.plugins.module_utils._look.log_members import read_log_members
 from ansible_collections.aurora.cluster.plugins.module_utils._look.mounts import see_mounts
 from ansible_collections.aurora.cluster.plugins.module_utils._look.parent_directories import cut_off
 from ansible_collections.aurora.cluster.plugins.module_utils._netrc import compare_netrc
@@ -129,6 +130,8 @@ def see(run: look.Run, params: dict) -> dict:
     _add_clashes(run, params, seen)
     if params["component"] == "mesos_slave" and seen["state"] and list_changing(seen):
         seen["registration"] = read_registration(seen["directories"][0])
+    if params["component"] == "mesos_master" and seen["answer"]:
+        seen["log_members"] = read_log_members()
     if params["component"] in ENSEMBLES and seen["directories"]:
         history = judge_history(
             params["component"],

@@ -10,16 +10,17 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import 
 
 LOADED = b"aurora_cluster_guard_loaded 1"
 TIMEOUT = 30
+UNGUARDED = "runs without the guard"
 WITHOUT_GUARD = (
     "Without the guard, anybody can read all jobs there, members of teams cannot create jobs or cron jobs, "
     "a pruning that matches nothing deletes all tasks, and the pages that stop the scheduler are open (docs/which-aurora.md)"
 )
 
 
-def ask_for_guard(host: str, port: int) -> bool | None:
+def ask_for_guard(host: str, port: int, timeout: float = TIMEOUT) -> bool | None:
     """Return whether the guard is loaded, or None if the scheduler does not tell. Every scheduler serves /vars, without a login."""
     try:
-        status, page = fetch(host, port, "/vars", TIMEOUT, known={})
+        status, page = fetch(host, port, "/vars", timeout, known={})
     except (OSError, http.client.HTTPException):
         return None
     return LOADED in page.splitlines() if status == http.client.OK else None

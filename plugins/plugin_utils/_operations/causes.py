@@ -260,6 +260,8 @@ def find_faults(
                 answer = answers.get(component, {}).get(host)
                 others_serve = component == "zookeeper" and can_rejoin(component, host, seen_by_host, groups[component])
                 faults += _find_unit_faults(component, host, seen, answer, errors, others_serve, findings)
+    faults += contradictions.find_ignored_masters(looks)
+    faults += contradictions.find_guard_faults(looks)
     faults += contradictions.find_launch_faults(hostvars, looks, findings)
     faults += contradictions.find_framework_faults(state)
     for host in looks["zookeeper"]:

@@ -13,6 +13,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._components import 
 from ansible_collections.aurora.cluster.plugins.module_utils._look import framework
 from ansible_collections.aurora.cluster.plugins.module_utils._look.cluster_health import blame_for_framework, leading
 from ansible_collections.aurora.cluster.plugins.module_utils._look.executor import describe_missing_executor
+from ansible_collections.aurora.cluster.plugins.module_utils._look.scheduler_guard import UNGUARDED
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.answers import Looks
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations.faults import Fault, Kind
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.difference import programs
@@ -73,6 +74,23 @@ def find_launch_faults(hostvars: Any, looks: Looks, findings: Findings) -> Itera
         if (path := machine.get("missing_executor")) and (path in deployed or not deployed):
             kind = Kind.NO_EXECUTOR if list_missing(seen) else Kind.NO_OWN_EXECUTOR
             yield Fault(host, kind, describe_missing_executor(path), "mesos_slave")
+
+
+def find_ignored_masters(looks: Looks) -> Iterator[Fault]:
+    """Yield each master whose messages the log of another drops. Such a master looks healthy until the quorum needs it."""
+    logs = {host: seen.get("log_members") or {} for host, seen in looks["mesos_master"].items()}
+    admitted = {host: log["admits"].split() for host, log in logs.items() if "admits" in log}
+    for host, log in logs.items():
+        ignoring = [other for other in admitted if "address" in log and log["address"] not in admitted[other]]
+        if ignoring:
+            text = f"mesos-master is ignored by {join_names(ignoring)}, where {log['address']} is no member's address"
+            yield Fault(host, Kind.IGNORED, text, "mesos_master")
+
+
+def find_guard_faults(looks: Looks) -> Iterator[Fault]:
+    for host, seen in looks["aurora_scheduler"].items():
+        if any(daemon.get("unguarded") for daemon in seen.get("daemons", {}).values()):
+            yield Fault(host, Kind.UNGUARDED, f"aurora-scheduler {UNGUARDED}", "aurora_scheduler")
 
 
 def find_framework_faults(state: Mapping[str, Any]) -> Iterator[Fault]:

@@ -32,6 +32,8 @@ class Kind(IntEnum):
     NOEXEC = auto()
     NO_EXECUTOR = auto()
     NO_OWN_EXECUTOR = auto()  # the user provides this executor
+    IGNORED = auto()  # a master, by the log of another
+    UNGUARDED = auto()  # an upstream scheduler
     DIFFERS = auto()  # a failing daemon's files, from the inventory
     FAILS = auto()
     IDLE = auto()
@@ -49,6 +51,8 @@ SEPARATE = (
     Kind.BLOCKED,
     Kind.INCOMPLETE,
     Kind.EDITED,
+    Kind.IGNORED,
+    Kind.UNGUARDED,
     Kind.NOEXEC,
     Kind.NO_EXECUTOR,
     Kind.NO_OWN_EXECUTOR,

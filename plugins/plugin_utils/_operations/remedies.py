@@ -29,6 +29,8 @@ SITE = {
     Kind.HANGS: "Restart the daemons that hang.",
     Kind.BLOCKED: "After the steps above, start the daemons.",
     Kind.INCOMPLETE: "Install the missing programs.",
+    Kind.IGNORED: "Write the hosts files, and the masters' lists of members.",
+    Kind.UNGUARDED: "Restart the scheduler with the guard. For a fork that cannot have it, first set aurora_scheduler_allow_unguarded: true.",
     Kind.EDITED: "Undo the edit.",
     Kind.NO_EXECUTOR: "Install the executor.",
     Kind.DIFFERS: "Write the files of the failing daemons as the inventory has them.",

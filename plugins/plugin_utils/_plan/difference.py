@@ -10,6 +10,7 @@ import re
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, HELD_PORTS, HELPERS
 from ansible_collections.aurora.cluster.plugins.module_utils._job_roles import DIRECTORY as JOB_ROLES
+from ansible_collections.aurora.cluster.plugins.module_utils._look.log_members import MEMBERS
 from ansible_collections.aurora.cluster.plugins.module_utils._look.znodes import TLS_FILE
 from ansible_collections.aurora.cluster.plugins.module_utils._look.zookeeper_tls import FRONT
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.mounts import get_mounts
@@ -17,6 +18,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.mounts import
 RIGHTS = ("owner", "mode")  # differences that do not affect a running daemon
 # A change of these files restarts nothing and can lock nobody out.
 HARMLESS = {
+    MEMBERS,
     "/etc/aurora-cluster/aurora-executor-routes.json",
     "/etc/aurora-cluster/aurora-executor-stop-delay",
     "/etc/needrestart/conf.d/aurora-cluster.conf",

@@ -11,6 +11,7 @@ from collections.abc import Collection, Mapping
 from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
+from ansible_collections.aurora.cluster.plugins.module_utils._look.log_members import MEMBERS
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.difference import is_harmless
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import (
     Looks,
@@ -72,6 +73,8 @@ def _choose_steps(row: Row, seen: Mapping[str, Any], group: list[str], recovery:
         if phase in (TURN_ROLL, TURN_JOIN) and not only_writes:
             steps.quorum_check = make_quorum_check(host, group, row.needs, excuses=phase == TURN_ROLL and not in_memory)
         steps.sets_aside = host in recovery.set_aside.get(component, [])
+        if entry == DEPLOY and seen.get("differs", {}).get(MEMBERS) == "content":
+            steps.writes_first = [MEMBERS]  # or this master would ignore a new one
         steps.entry = entry
         steps.restarts = entry != DEPLOY or (phase == TURN_ROLL and is_planned and get_history(seen).lacks_writes)
     return steps

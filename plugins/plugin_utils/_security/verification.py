@@ -43,6 +43,15 @@ def find_extension(chain: list[x509.Certificate], kind: type) -> Any:
     return next((value for value in values if isinstance(value, kind)), None)
 
 
+def allows_client_use(certificate: x509.Certificate) -> bool:
+    """Return whether OpenSSL accepts a certificate in the chain of a client."""
+    purposes = find_extension([certificate], x509.ExtendedKeyUsage)
+    if purposes is not None and x509.ExtendedKeyUsageOID.CLIENT_AUTH not in purposes:
+        return False
+    usage = find_extension([certificate], x509.KeyUsage)
+    return usage is None or may_sign(certificate) or usage.digital_signature or usage.key_agreement
+
+
 def may_sign(certificate: x509.Certificate) -> bool:
     try:
         return certificate.extensions.get_extension_for_class(x509.BasicConstraints).value.ca

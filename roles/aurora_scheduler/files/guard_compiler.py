@@ -14,10 +14,11 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import zipfile
 from pathlib import Path
 
 SOURCE = Path(__file__).resolve().with_name("SchedulerGuard.java")
-KEPT = SOURCE.parents[1] / "guard"
+KEPT = Path(os.environ.get("GUARD_CLASSES") or SOURCE.parents[1] / "guard")
 TIMEOUT = 180
 SHOWN_LINES = 6
 # The scheduler's Guice cannot read classes for a later Java.
@@ -37,12 +38,12 @@ def list_jars(class_path: str) -> list[str]:
 
 
 def locate_kept_classes(jars: list[str]) -> Path:
-    """Return the directory for the classes. Its name changes with the source and with each jar, so no release gets another's classes."""
+    """Return the jar for the classes. Its name changes with the source and with each jar, so no release gets another's classes."""
     digest = hashlib.sha256(SOURCE.read_bytes())
     for jar in sorted(jars):
         status = os.stat(jar)
         digest.update(repr((jar, status.st_size, status.st_mtime_ns)).encode())
-    return KEPT / digest.hexdigest()[:16]
+    return KEPT / f"{digest.hexdigest()[:16]}.jar"
 
 
 def find_compiler(java: str) -> list[str]:
@@ -78,18 +79,20 @@ def keep_classes(java: str, scripts: list[str]) -> None:
     found = [list_jars(f"{Path(script).resolve().parent.parent}/lib/*") for script in scripts]
     jars = next(filter(None, found), [])
     classes = locate_kept_classes(jars)
-    if classes.is_dir():
+    if zipfile.is_zipfile(classes):  # a power cut may have emptied it
         return
     os.umask(0o022)
-    KEPT.mkdir(exist_ok=True)
+    KEPT.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory(dir=KEPT) as work:
         new = Path(work, "classes")
         new.mkdir()
         compile_guard(java, jars, str(new))
-        new.rename(classes)
+        os.replace(shutil.make_archive(str(new), "zip", new), classes)
     for other in KEPT.iterdir():
-        if other != classes:
+        if other.is_dir():  # of an earlier version, or of an interrupted run
             shutil.rmtree(other)
+        elif other != classes:
+            other.unlink()
 
 
 if __name__ == "__main__":

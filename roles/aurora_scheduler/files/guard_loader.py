@@ -5,9 +5,9 @@
 from __future__ import annotations
 
 import os
-import shutil
 import sys
 import tempfile
+import zipfile
 
 from guard_compiler import CompileError, compile_guard, list_jars, locate_kept_classes
 
@@ -19,24 +19,26 @@ GUARDED_LOGINS_FLAG = "-shiro_ini_path=/etc/aurora-cluster/aurora-scheduler-shir
 
 
 def provide_classes(java: str, jars: list[str]) -> str:
-    """Return a directory with the guard's classes for these jars, or raise CompileError.
+    """Return a jar or a directory with the guard's classes for these jars, or raise CompileError.
 
-    The running scheduler gets its own copy, because Java loads classes late, and an upgrade removes the kept ones.
+    The kept jar needs no room on the disk. Java holds it open, so an upgrade may remove it while the scheduler runs.
     """
-    directory = tempfile.mkdtemp(prefix="guard-")  # systemd removes the unit's private /tmp when the scheduler stops
     kept = locate_kept_classes(jars)
-    if kept.is_dir():
-        shutil.copytree(kept, directory, dirs_exist_ok=True)
-    else:  # the jars have changed since the role ran, or the start script names others
-        compile_guard(java, jars, directory)
+    if zipfile.is_zipfile(kept):
+        return str(kept)
+    # The jars have changed since the role ran, or the start script names others.
+    directory = tempfile.mkdtemp(prefix="guard-")  # systemd removes the unit's private /tmp when the scheduler stops
+    compile_guard(java, jars, directory)
     return directory
 
 
 def load_guard(java: str, class_path: str, arguments: list[str]) -> tuple[str, list[str]]:
-    """Return the class path and the arguments with the guard, or unchanged if it does not compile."""
+    """Return the class path and the arguments with the guard, or unchanged if it is optional and does not compile."""
     try:
         classes = provide_classes(java, list_jars(class_path))
     except (CompileError, OSError) as error:
+        if os.environ.get("AURORA_GUARD") == "required":
+            sys.exit(f"The scheduler does not start without the guard. Run aurora.cluster.site. The reason: {error}")
         print(f"The scheduler starts without the guard: {error}", file=sys.stderr, flush=True)
         return class_path, arguments
     guarded = [GUARDED_LOGINS_FLAG if argument == LOGINS_FLAG else argument for argument in arguments]

@@ -3,12 +3,6 @@
 - name: Check the health of the Aurora scheduler
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/health.yml"
 
-- name: Check that the scheduler has loaded the guard
-  aurora.cluster.scheduler_guard:
-    host: "{{ inventory_hostname }}"
-    port: "{{ aurora_scheduler_http_port }}"
-  when: __aurora_scheduler_kind == 'java' and not ansible_check_mode
-
 - name: Protect the schedulers' znodes with an ACL
   ansible.builtin.import_role:
     name: aurora.cluster._common

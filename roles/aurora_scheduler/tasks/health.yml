@@ -13,3 +13,10 @@
       (aurora_scheduler_health_timeout). The leader must be registered with the leading Mesos master at {{ aurora_scheduler_mesos_master_address |
       aurora.cluster._remove_logins }}.
   when: not ansible_check_mode
+
+- name: Check that the scheduler has loaded the guard
+  aurora.cluster.scheduler_guard:
+    host: "{{ inventory_hostname }}"
+    required: "{{ __aurora_scheduler_needs_guard }}"
+    running: true
+  when: __aurora_scheduler_is_java and not ansible_check_mode

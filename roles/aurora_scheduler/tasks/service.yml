@@ -5,6 +5,11 @@
     _common_role: aurora_scheduler
   when: _common_steps is undefined
 
+- name: Check the guard, unless a plan has
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/_check_guard.yml"
+  vars: {__aurora_scheduler_as_deployed: true}
+  when: _common_steps is undefined
+
 - name: Start the Aurora scheduler, or restart it with new settings
   ansible.builtin.import_role:
     name: aurora.cluster._common

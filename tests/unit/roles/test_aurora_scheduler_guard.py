@@ -7,6 +7,7 @@ import shutil
 import stat
 import subprocess
 import sys
+import zipfile
 from pathlib import Path
 
 import pytest
@@ -25,9 +26,14 @@ cp "$2" "$4/Guard.class"
 """
 
 
+def read_class(entry: str | Path) -> str:
+    return ((Path if Path(entry).is_dir() else zipfile.Path)(entry) / "Guard.class").read_text()
+
+
 class Machine:
     def __init__(self, root: Path) -> None:
         self.root, self.jar, self.java = root, root / "aurora/lib/aurora.jar", root / "jre/bin/java"
+        self.environment: dict[str, str] = {}
         shutil.copytree(ROLE / "files", root / "starter/bin")
         for path, text in ((self.jar, "first"), (self.java, JAVA), (root / "aurora/bin/aurora-scheduler", "")):
             path.parent.mkdir(parents=True)
@@ -41,6 +47,7 @@ class Machine:
             "TMPDIR": str(self.root),
             "JAVA_TOOL_OPTIONS": "-Xms8g",
             "PATH": "/usr/bin:/bin",
+            **self.environment,
         }
         command = [sys.executable, "-IB", self.root / "starter/bin" / program, *arguments]
         return subprocess.run(command, env=environment, capture_output=True, text=True, check=False, umask=0o077)
@@ -54,7 +61,7 @@ class Machine:
         _option, class_path, _main, _port, *given = done.stdout.splitlines()
         *added, own = class_path.split(":")
         assert own == str(self.jar)
-        return "".join(Path(entry, "Guard.class").read_text() for entry in added), given, done.stderr
+        return "".join(map(read_class, added)), given, done.stderr
 
     def list_compilations(self) -> list[str]:
         return self.java.with_suffix(".compiled").read_text().splitlines()
@@ -71,7 +78,7 @@ def test_the_guard_is_compiled_once_and_comes_with_the_rights_of_members(machine
     assert machine.start(own, LOGINS) == ("first", [own, GUARDED_LOGINS, GUARD], "")
     assert machine.list_compilations() == ["options:"]
     [kept] = (machine.root / "starter/guard").iterdir()
-    assert {stat.S_IMODE(path.stat().st_mode) for path in (kept, kept.parent)} == {0o755}
+    assert [stat.S_IMODE(path.stat().st_mode) for path in (kept, kept.parent)] == [0o644, 0o755]
 
 
 def test_logins_of_the_user_stay(machine):
@@ -83,7 +90,7 @@ def test_another_release_never_gets_the_former_classes(machine):
     machine.jar.write_text("second")
     assert machine.start()[0] == "second"
     machine.compile()
-    assert [path.read_text() for path in machine.root.glob("starter/guard/*/*")] == ["second"]
+    assert [read_class(path) for path in machine.root.glob("starter/guard/*")] == ["second"]
 
 
 def test_a_scheduler_that_loses_the_guard_loses_the_rights_of_members(machine):
@@ -92,6 +99,42 @@ def test_a_scheduler_that_loses_the_guard_loses_the_rights_of_members(machine):
     failed = machine.compile()
     assert (failed.returncode, failed.stderr) == (1, "error: cannot find symbol\n")
     assert machine.start(LOGINS) == ("", [LOGINS], "The scheduler starts without the guard: " + failed.stderr)
+
+
+def test_a_secured_scheduler_does_not_start_without_the_guard(machine):
+    machine.jar.write_text("a fork")
+    machine.environment["AURORA_GUARD"] = "required"
+    done = machine.run("start_java.py", "-classpath", machine.jar, "Main", "-http_port=1", LOGINS)
+    assert (done.returncode, done.stdout) == (1, "")
+    assert done.stderr.startswith("The scheduler does not start without the guard.")
+
+
+def test_the_compiled_guard_loads_where_nothing_can_be_written(machine):
+    machine.compile()
+    starter = machine.root / "starter/bin/start_java.py"
+    command = [
+        "prlimit",
+        "--fsize=0",
+        sys.executable,
+        "-IB",
+        starter,
+        "-classpath",
+        machine.jar,
+        "Main",
+        "-http_port=1",
+    ]
+    environment = {"AURORA_JAVA_HOME": str(machine.root / "jre"), "PATH": "/usr/bin:/bin"}
+    done = subprocess.run(command, env=environment, capture_output=True, text=True, check=True)
+    assert (done.stdout.splitlines()[-1], done.stderr) == (GUARD, "")
+
+
+def test_classes_that_a_power_cut_has_emptied_are_compiled_again(machine):
+    machine.compile()
+    [kept] = (machine.root / "starter/guard").iterdir()
+    kept.write_text("")
+    assert machine.start()[0] == "first"
+    machine.compile()
+    assert read_class(kept) == "first"
 
 
 def test_missing_jars_and_a_missing_java_are_told(machine):

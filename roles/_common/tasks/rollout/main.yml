@@ -9,7 +9,9 @@
   block:
     - name: Write the files that need no restart
       ansible.builtin.import_tasks: "{{ role_path }}/../_common/tasks/rollout/write.yml"
-      when: _common_phase == 'write'
+      vars:
+        _common_first_files: "{{ __aurora_cluster_plan.steps[_common_role][inventory_hostname].writes_first | default([]) }}"
+      when: _common_phase == 'write' or _common_first_files | length > 0
 
     - name: Start the members that do not serve
       ansible.builtin.include_tasks: "{{ role_path }}/../_common/tasks/rollout/member.yml"

@@ -73,6 +73,16 @@ def test_a_scheduler_is_healthy_if_it_knows_a_leader_and_has_its_log(status, rec
     assert (answer["mode"], answer["healthy"]) == (mode, healthy)
 
 
+@pytest.mark.parametrize(
+    ("library", "healthy"), [((200, {"log/recovered": 1}), True), ((200, {}), False), ((403, {}), False)]
+)
+def test_a_restarted_scheduler_is_healthy_only_if_the_state_of_its_log_can_be_read(library, healthy):
+    with daemon({"/leaderhealth": (200, {}), METRICS: library, **REGISTERED}) as port:
+        member = {"host": "127.0.0.1", "ports": [port], "library_port": port}
+        assert ask.ask_member("aurora_scheduler", member)["healthy"]
+        assert ask.ask_member("aurora_scheduler", {**member, "needs_log": True})["healthy"] == healthy
+
+
 def test_masters_and_schedulers_tell_how_many_vote():
     """Upstream's documentation of registrar/log/ensemble_size: it must stay below twice the quorum."""
     metrics = {"registrar/log/ensemble_size": 3.0, "log/ensemble_size": 5.0}

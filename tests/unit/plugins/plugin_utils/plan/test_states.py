@@ -415,3 +415,11 @@ def test_an_archive_is_known_by_its_checksum(unpacked, checksum, state):
     seen = member("mesos_master", archives={"/opt/mesos": unpacked})
     seen["wanted"]["programs"] = [{"directory": "/opt/mesos", "checksum": f"sha256:{checksum}"}]
     assert rows("mesos_master", a=seen)["a"][0] == state
+
+
+@pytest.mark.parametrize(("replicas", "state"), [(3, "repair"), (5, "refused")])
+def test_no_list_of_members_leaves_out_a_running_master(replicas, state):
+    changed = {"differs": {"/etc/aurora-cluster/mesos-master-members": "content"}}
+    looks = {host: member("mesos_master", **changed) for host in GROUP}
+    looks["a"]["answer"]["replicas"] = replicas
+    assert rows("mesos_master", **looks)["b"][0] == state
