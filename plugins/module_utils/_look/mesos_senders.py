@@ -31,7 +31,7 @@ def is_embedded(unit: str) -> bool:
     return os.path.realpath(scheduler_program.started_by(f"{look.UNITS}/{unit}")).endswith("/libexec/mesos/mesos")
 
 
-def check_master_log(port: int, _ask: Ask) -> Findings:
+def check_master_log(port: int) -> Findings:
     log, state = f"the replicated log of mesos_master on port {port}", read_log_members()
     if "admits" in state:
         return [], [f"{log} listens only to {', '.join(state['admits'].split())}"]
@@ -46,7 +46,7 @@ def check_master_log(port: int, _ask: Ask) -> Findings:
     return [f"{is_open}. Run aurora.cluster.site"], []
 
 
-def check_scheduler_log(_port: int, ask: Ask) -> Findings:
+def check_scheduler_log(ask: Ask) -> Findings:
     if not (settings := read_upstream_settings(ADDRESS_CHECK, CLIENT_CHECK)):
         return [], []
     port = int(settings["LIBPROCESS_PORT"] or 0)
@@ -82,8 +82,9 @@ def check_resource_providers(port: int, ask: Ask) -> Findings:
     return [f"{is_open}. Run aurora.cluster.site"], []
 
 
-CHECKS = {
-    "mesos_master": check_master_log,
-    "aurora_scheduler": check_scheduler_log,
-    "mesos_slave": check_resource_providers,
-}
+def check_senders(component: str, port: int, ask: Ask) -> Findings:
+    if component == "mesos_master":
+        return check_master_log(port)
+    if component == "aurora_scheduler":
+        return check_scheduler_log(ask)
+    return check_resource_providers(port, ask) if component == "mesos_slave" else ([], [])

@@ -20,7 +20,7 @@ def judge(tmp_path, monkeypatch):
         monkeypatch.setattr(log_members, "STATE", str(tmp_path / "state"))
         monkeypatch.setattr(mesos_senders, "is_embedded", lambda _unit: is_embedded)
         monkeypatch.setattr(mesos_senders, "credentials", lambda: {"authority": authority})
-        problems, remarks = mesos_senders.CHECKS[component](5050, lambda *_request: status)
+        problems, remarks = mesos_senders.check_senders(component, 5050, lambda *_request: status)
         return "".join([*(f"problem: {text}" for text in problems), *(f"remark: {text}" for text in remarks)])
 
     return run
