@@ -39,7 +39,7 @@ def list_restarting(plan: Mapping[str, Any], hostvars: Any) -> list[str]:
 
 
 def list_guarded(hostvars: Any, groups: Mapping[str, list[str]], as_deployed: bool) -> list[str]:
-    """Return the deployed upstream schedulers: all of them, or those that the plan restarts."""
+    """Return the deployed upstream schedulers: all of them, or only the schedulers that the plan restarts."""
     found = []
     for host in groups.get(SCHEDULER, []):
         variables = raw(hostvars, host)
