@@ -134,6 +134,14 @@ def test_two_waiting_runs_plan_one_after_the_other(servers):
 
 
 @three_servers
+def test_a_failed_final_check_releases_it(servers):
+    servers.run_command("zk3", f"systemctl stop zookeeper; {GIVE_DATA}")
+    said = play_broken(servers, "zookeeper", ["zk2"], "component_units")
+    assert "fatal: [zk2]" in said.partition("Wait until every unit runs")[2]
+    assert find_holders(servers) == {}
+
+
+@three_servers
 def test_a_failed_rollout_releases_it(servers):
     said = play_broken(
         servers, "zookeeper", servers.addresses, "systemd_service", options="-e zookeeper_tick_time=3000"
