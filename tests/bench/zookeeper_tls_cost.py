@@ -26,6 +26,7 @@ HOSTS = [f"127.0.151.{number}" for number in (1, 2, 3)]
 SERVERS, TLS_PORT, MASTER_PORT = [f"{host}:12181" for host in HOSTS], 12191, 15050
 RUNS, CLIENTS, GROUPS, GOAL = 5, 300, 3, 1.2
 PYTHON = "/usr/bin/python3"  # the machines' own, with Debian's Kazoo
+MASTER_SESSION = 10  # seconds
 KEY = "rsa:2048"  # as the collection makes them for machines
 SETTINGS = "tickTime=2000\ninitLimit=10\nsyncLimit=5\nmaxClientCnxns=0\nadmin.enableServer=false\nclientPort=12181\n"
 # With the executor's settings. Each client prints the time of each connection.
@@ -47,8 +48,9 @@ CASES = ("the leading master's process is killed", "the leading master is lost w
 SECTION = """
 {table}
 
-Each figure is the median of {runs} runs. Three servers with the role's timing and three embedded masters run on loopback.
+Each figure is the median of {runs} runs. Three servers with the role's timing and three masters run on loopback.
 The first two rows end when another master has recovered the registry. The clients return after ZooKeeper's leader is killed.
+The master then lost the lead, or a client its session, in {plain} runs without TLS, and in {tls} with it.
 """
 
 
@@ -82,7 +84,7 @@ def leads(host: str) -> bool:
 
 class Cluster:
     def __init__(self, stack: contextlib.ExitStack, mesos: Path, has_tls: bool) -> None:
-        self.stack, self.mesos, self.has_tls = stack, mesos, has_tls
+        self.stack, self.mesos, self.has_tls, self.has_losses = stack, mesos, has_tls, False
         self.base = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="aurora-bench-")))
         self.machine = Machine(self.base, ",".join(f"IP:{host}" for host in HOSTS), PYTHON, KEY)
         self.servers = {host: self.start_server(host) for host in HOSTS}
@@ -150,13 +152,14 @@ class Cluster:
         began = time.monotonic()
         self.servers[leader].kill()
         wait(lambda: sum(moment > began for moment in list_connections()) >= clients, 0.5)
-        if not leads(master) or "LOST" in (self.base / "clients.log").read_text():
-            sys.exit("The master has lost the lead, or a client its session")
+        time.sleep(max(0, began + MASTER_SESSION + 2 - time.monotonic()))
+        self.has_losses = self.masters[master].poll() is not None or "LOST" in (self.base / "clients.log").read_text()
         return list_connections()[-1] - began
 
 
 def main(runs: int = RUNS, clients: int = CLIENTS) -> None:
     found: dict[bool, list[tuple[float, ...]]] = {False: [], True: []}
+    losses = {False: 0, True: 0}
     with tempfile.TemporaryDirectory(prefix="aurora-bench-") as root:
         package = max((ROOT / ".cache/packages").glob("mesos_*.deb"), key=os.path.getmtime)
         subprocess.run(["dpkg-deb", "-x", package, root], check=True)
@@ -166,13 +169,14 @@ def main(runs: int = RUNS, clients: int = CLIENTS) -> None:
                 times = cluster.time_failover(True), cluster.time_failover(False), cluster.time_return(clients)
             print("with TLS:" if has_tls else "without: ", *(f"{seconds:.2f}" for seconds in times), flush=True)
             found[has_tls].append(times)
+            losses[has_tls] += cluster.has_losses
     rows = []
     for number, case in enumerate(CASES):
         plain, tls = (statistics.median(times[number] for times in found[has_tls]) for has_tls in (False, True))
         verdict = "met" if tls / plain <= GOAL else "**missed**"
         rows.append((case.format(clients), f"{plain:.2f} s", f"{tls:.2f} s", f"{tls / plain:.2f}", verdict))
     head = ("Outage", "Without TLS", "With TLS", "Ratio", f"Goal: ≤ {GOAL}")
-    text = SECTION.format(table=format_table(head, rows), runs=runs)
+    text = SECTION.format(table=format_table(head, rows), runs=runs, plain=losses[False], tls=losses[True])
     if sys.argv[1:]:
         print(text)
     else:
