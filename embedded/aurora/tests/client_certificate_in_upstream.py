@@ -30,7 +30,8 @@ def test_only_a_machine_with_a_certificate_reads_the_state_of_the_log(installed,
         ]
         cluster.spawn("master", *command, *options, **settings)
         port = free_port()
-        url = start_upstream(cluster, **settings, LIBPROCESS_PORT=str(port), LIBPROCESS_SSL_REQUIRE_CLIENT_CERT="true")
+        settings |= {"LIBPROCESS_SSL_REQUIRE_CLIENT_CERT": "true", "EVENT_NOEPOLL": "1"}
+        url = start_upstream(cluster, **settings, LIBPROCESS_PORT=str(port))
         member = {"host": "127.0.0.1", "ports": [int(url.rpartition(":")[2])], "library_port": port, "needs_log": True}
         known = {"authority": str(authority), "plain_ports": member["ports"]}
         with pytest.raises(OSError):  # noqa: PT011 - OpenSSL ends the connection in several ways

@@ -27,8 +27,8 @@ class Master:
         with urllib.request.urlopen(f"https://{ADDRESS}:{self.port}{path}", timeout=50, context=self.context) as answer:
             return json.load(answer)
 
-    def connect(self):
-        plain = socket.create_connection((ADDRESS, self.port), timeout=50)
+    def connect(self, source=""):
+        plain = socket.create_connection((ADDRESS, self.port), 50, (source, 0))
         plain.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         return self.context.wrap_socket(plain, server_hostname=ADDRESS)
 
@@ -39,13 +39,14 @@ def start_master(root, directory, **more):
     subprocess.run(
         [
             *("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", f"/CN={ADDRESS}", "-days", "2"),
-            *("-addext", f"subjectAltName=IP:{ADDRESS}", "-keyout", key, "-out", certificate),
+            *("-addext", f"subjectAltName=IP:{ADDRESS},IP:127.0.0.1", "-keyout", key, "-out", certificate),
         ],
         check=True,
         capture_output=True,
     )
     found = Master(certificate)
     command = [daemon(root, "mesos-master"), f"--ip={ADDRESS}", f"--port={found.port}", "--registry=in_memory"]
+    found.context.load_cert_chain(certificate, key)
     settings = {
         "LIBPROCESS_SSL_ENABLED": "true",
         "LIBPROCESS_SSL_KEY_FILE": str(key),
@@ -73,6 +74,18 @@ def test_the_ciphers_of_the_roles_serve_modern_clients_and_an_unchanged_mesos(ro
             master.context.set_ciphers(offered)
             with master.connect() as connection:
                 assert connection.cipher()[0].startswith(chosen)
+
+
+def test_a_certificate_from_another_address_does_not_hang_the_next_connection(root, tmp_path):
+    """The upstream scheduler has this library with these settings, and a master's connection to it has no timeout."""
+    variables = yaml.safe_load((REPOSITORY / "roles/aurora_scheduler/vars/main.yml").read_text())
+    settings = {name: str(value).lower() for name, value in variables["__aurora_scheduler_client_check"].items()}
+    settings |= {"LIBPROCESS_SSL_CA_FILE": str(tmp_path / "cert.pem"), "LIBPROCESS_SSL_VERIFY_IPADD": "true"}
+    with start_master(root, tmp_path, **settings) as master:
+        for _time in range(5):
+            with contextlib.suppress(ConnectionError, ssl.SSLError), master.connect("127.0.0.74") as connection:
+                assert connection.recv(1) == b""
+            assert master.get("/version")["version"] == "1.11.0"
 
 
 def test_tls_1_2_can_be_turned_off(root, tmp_path):
