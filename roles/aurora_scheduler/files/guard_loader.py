@@ -27,7 +27,7 @@ def provide_classes(java: str, jars: list[str]) -> str:
     if zipfile.is_zipfile(kept):
         return str(kept)
     # The jars have changed since the role ran, or the start script names others.
-    directory = tempfile.mkdtemp(prefix="guard-")  # systemd removes the unit's private /tmp when the scheduler stops
+    directory = tempfile.mkdtemp(prefix="guard-")
     compile_guard(java, jars, directory)
     return directory
 

@@ -11,6 +11,7 @@ from __future__ import annotations
 import os
 import re
 import sys
+import tempfile
 
 OWN_DIRECTORY = os.path.dirname(os.path.realpath(__file__))
 sys.path.insert(0, OWN_DIRECTORY)  # Python's option -I leaves it out
@@ -51,6 +52,8 @@ def extend_arguments(java: str, arguments: list[str], is_scheduler: bool) -> lis
 
 def main() -> None:
     java, pid = choose_java(), os.getpid()
+    # Classes go to memory, because the disk may be full. systemd removes the directory when the scheduler stops.
+    tempfile.tempdir = os.environ.get("RUNTIME_DIRECTORY", "").partition(":")[0] or None
     port = re.search(r"(?:^| )-http_port[= ](\d+)", " ".join(sys.argv[1:]))
     arguments = extend_arguments(java, sys.argv[1:], is_scheduler=bool(port))
     if port and os.fork() == 0:

@@ -36,9 +36,7 @@ def correct_class_path(class_path: str) -> str:
         code = jar.read(CLASS)
     if code.count(FAULTY) != 1:
         return class_path
-    directory = tempfile.mkdtemp(
-        prefix="zookeeper-client-"
-    )  # systemd removes the unit's private /tmp when the scheduler stops
+    directory = tempfile.mkdtemp(prefix="zookeeper-client-")
     copy = Path(directory, CLASS)
     copy.parent.mkdir(parents=True)
     copy.write_bytes(code.replace(FAULTY, CORRECTED))

@@ -51,6 +51,13 @@ def test_the_corrected_class_comes_first(tmp_path, entry):
     assert jar.read_bytes() == before
 
 
+def test_the_corrected_class_needs_no_room_on_the_disk(tmp_path):
+    jar, memory = make_jar(tmp_path / "zookeeper-3.4.14.jar", NAMES["FAULTY"]), tmp_path / "run"
+    memory.mkdir()
+    class_path = start(tmp_path, "-cp", str(jar), "Main", RUNTIME_DIRECTORY=f"{memory}:/run/another")[2]
+    assert Path(class_path.partition(":")[0]).parent == memory
+
+
 @pytest.mark.parametrize(
     ("name", "code"), [("zookeeper-3.4.8.jar", NAMES["FAULTY"]), ("zookeeper-3.4.14.jar", b"rebuilt")]
 )
