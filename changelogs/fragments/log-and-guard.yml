@@ -10,10 +10,13 @@ breaking_changes:
   - >-
     An agent of a secured cluster refuses resource providers, which needed no login. For a provider of your own, set ``resource_provider_config_dir`` in
     ``mesos_slave_options``.
+  - >-
+    The masters of a secured cluster recognise each other by their names' addresses. If your DNS gives a master another address than its own, as behind NAT,
+    preflight refuses. Set ``advertise_ip`` in that master's ``mesos_master_options`` to its own address.
 security_fixes:
   - >-
     The masters of a secured cluster drop the replicated log's messages from non-members. ``status`` names a master that another ignores, and ``audit``
     names each log that listens to anyone.
 bugfixes:
-  - The upstream scheduler loads its compiled guard with a full disk too.
+  - The upstream scheduler loads its guard, and the corrected ZooKeeper client of 0.26 and 0.27, with a full disk too.
   - A run fails if it cannot read ``log/recovered`` of a restarted upstream scheduler, instead of restarting the next one.

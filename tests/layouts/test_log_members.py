@@ -70,3 +70,14 @@ def test_status_names_a_master_that_another_ignores(cluster):
         cluster.run_command(host, f"mkdir -p /run/cluster-master; printf '{state}' >/run/cluster-master/log-members")
     said = play(cluster, "status", fails=True)
     assert "aurora1: mesos-master is ignored by zk1, where 192.0.2.4 is no member's address" in said
+
+
+def test_preflight_refuses_masters_that_dns_gives_other_addresses_than_their_own(cluster):
+    masters = {"master1": {}, "zk1": {}, "aurora1": {"mesos_master_options": {"advertise_ip": "192.0.2.4"}}}
+    set_masters(cluster, masters)
+    for host in masters:
+        lines = [f"{cluster.addresses[host] if name == host else '203.0.113.9'} {name}" for name in cluster.addresses]
+        cluster.run_command(host, "printf '{}\\n' >/etc/hosts".format("\\n".join(lines)))
+    said = " ".join(play(cluster, "preflight", "-e", "hosts_manage=false", fails=True).split())
+    assert f"resolves zk1 to 203.0.113.9, but that master has the address {cluster.addresses['zk1']}" in said
+    assert "resolves aurora1 to" not in said

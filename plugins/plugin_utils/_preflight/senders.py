@@ -9,9 +9,11 @@ from ipaddress import ip_address, ip_network
 from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain_variables
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import HELD_BACK, LEVEL, get_level
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.shared import compute_once
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.addresses import home_addresses
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
+from ansible_collections.aurora.cluster.plugins.plugin_utils._security.log_peers import UNKNOWN, find_own_address
 
 SETTING = "LIBPROCESS_REQUIRE_PEER_ADDRESS_IP_MATCH"
 MASTER, AGENT, SCHEDULER = "mesos_master", "mesos_slave", "aurora_scheduler"
@@ -74,3 +76,29 @@ def check_sender(
         f"set cluster_address to {sources[0]}, or set {SETTING}: false in {MASTER}_environment, {AGENT}_environment and {SCHEDULER}_environment",
         host,
     )
+
+
+def check_master_names(
+    names: Mapping[str, Mapping[str, list[str]]], hostvars: Any, groups: Mapping[str, list[str]], problems: Problems
+) -> None:
+    """A master's log ignores a master whose name it resolves to another address. Both look healthy until the next election.
+
+    names: for each master of this run, the addresses that it finds for the names in DNS.
+    """
+    homes = {host: found[host][0] for host, found in names.items() if found.get(host)}
+    if not homes:
+        return
+    chosen = {host: find_own_address(hostvars, groups, host) for host in groups[MASTER]}
+    if UNKNOWN in chosen.values():  # then no master filters
+        return
+    for host, found in names.items():
+        is_open = get_level(plain_variables(hostvars[host], [LEVEL, HELD_BACK])) == "none"
+        if is_open or _is_switched_off(hostvars[host], MASTER):
+            continue
+        for other, home in homes.items():
+            if found.get(other) and home not in found[other] and not chosen[other]:
+                problems.add(
+                    f"resolves {other} to {' and '.join(found[other])}, but that master has the address {home}, so the replicated log would ignore it: "
+                    f"correct the DNS record, or set advertise_ip: {home} in mesos_master_options of {other}",
+                    host,
+                )

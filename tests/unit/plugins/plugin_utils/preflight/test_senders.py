@@ -6,7 +6,11 @@ from __future__ import annotations
 import pytest
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.machines import check_machine
 from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.problems import Problems
-from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.senders import SETTING, list_receivers
+from ansible_collections.aurora.cluster.plugins.plugin_utils._preflight.senders import (
+    SETTING,
+    check_master_names,
+    list_receivers,
+)
 from members import MACHINE
 
 GROUPS = {"mesos_master": ["m"], "mesos_slave": ["a", "named"], "aurora_scheduler": ["s"]}
@@ -67,3 +71,22 @@ def test_the_first_of_two_addresses_passes():
 def test_a_secured_machine_is_not_refused():
     problems, [warning] = judge({"cluster_address": "10.0.0.111"}, deployed_with={"has_secrets": True})
     assert (problems, "sends from 10.0.0.1," in warning) == ([], True)
+
+
+@pytest.mark.parametrize(
+    ("found", "variables", "is_refused"),
+    [
+        (["203.0.113.2"], {}, True),
+        (["203.0.113.2", "10.0.0.2"], {}, False),
+        (["203.0.113.2"], {"mesos_master_options": {"advertise_ip": "10.0.0.2"}}, False),
+        (["203.0.113.2"], {"mesos_master_options": {"ip_discovery_command": "find-address"}}, False),
+        (["203.0.113.2"], {"aurora_cluster_security": "none"}, False),
+        (["203.0.113.2"], OFF, False),
+    ],
+)
+def test_a_master_must_resolve_another_to_the_address_that_it_has(found, variables, is_refused):
+    names = {"one": {"one": ["10.0.0.1"], "two": found}, "two": {"one": ["10.0.0.1"], "two": ["10.0.0.2"]}}
+    problems = Problems()
+    check_master_names(names, dict.fromkeys(names, variables), {"mesos_master": [*names]}, problems)
+    expected = "host one: resolves two to 203.0.113.2, but that master has the address 10.0.0.2"
+    assert [line.partition(", so ")[0] for line in problems.lines()] == [expected] * is_refused
