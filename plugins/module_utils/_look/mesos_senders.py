@@ -19,6 +19,7 @@ Ask = Callable[[int, str, bytes | None], int]  # port, path and body -> the stat
 MASTER, AGENT = "/etc/default/mesos-master-cluster", "/etc/default/mesos-agent-cluster"
 ADDRESS_CHECK = "LIBPROCESS_REQUIRE_PEER_ADDRESS_IP_MATCH"
 CLIENT_CHECK = "LIBPROCESS_SSL_REQUIRE_CLIENT_CERT"
+SERVER_CHECK = "LIBPROCESS_SSL_VERIFY_SERVER_CERT"
 ON = ("true", "1")
 
 
@@ -47,7 +48,7 @@ def check_master_log(port: int) -> Findings:
 
 
 def check_scheduler_log(ask: Ask) -> Findings:
-    if not (settings := read_upstream_settings(ADDRESS_CHECK, CLIENT_CHECK)):
+    if not (settings := read_upstream_settings(ADDRESS_CHECK, CLIENT_CHECK, SERVER_CHECK)):
         return [], []
     port = int(settings["LIBPROCESS_PORT"] or 0)
     log = f"the replicated log of aurora_scheduler on port {port}"
@@ -60,8 +61,9 @@ def check_scheduler_log(ask: Ask) -> Findings:
         return [], [f"{log} asks for a client certificate"]
     if settings[ADDRESS_CHECK].lower() not in ON:
         return [], [f"{is_open}, because {ADDRESS_CHECK} is off"]
-    if settings[CLIENT_CHECK]:
-        return [], [f"{is_open}, because {CLIENT_CHECK} is off"]
+    for name in (CLIENT_CHECK, SERVER_CHECK):
+        if settings[name] and settings[name].lower() not in ON:
+            return [], [f"{is_open}, because {name} is off"]
     if settings["AURORA_GUARD"]:  # a role that knows the check has left it out
         return [], [f"{is_open}, because a certificate lacks client use, or the inventory has no masters"]
     return [f"{is_open}. Run aurora.cluster.site"], []

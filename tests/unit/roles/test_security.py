@@ -197,6 +197,13 @@ def test_daemons_listen_at_an_address_also_where_names_are_in_dns(given, address
     assert address in value("_common", "_common_certified.names", **machine, **given)
 
 
+@pytest.mark.parametrize("off", ["", "LIBPROCESS_SSL_VERIFY_SERVER_CERT", "LIBPROCESS_REQUIRE_PEER_ADDRESS_IP_MATCH"])
+def test_a_scheduler_asks_for_no_client_certificate_if_the_user_has_turned_off_a_check_that_it_needs(off):
+    given = {"__aurora_scheduler_is_java": True, "__aurora_scheduler_has_client_use": True, "_common_tls": True}
+    given["aurora_scheduler_environment"] = {off: False}
+    assert value("aurora_scheduler", "__aurora_scheduler_verifies_peers", **given) == (not off)
+
+
 LOGIN = "https://ann:s%40cret@apt.example.org/mesos/"
 
 

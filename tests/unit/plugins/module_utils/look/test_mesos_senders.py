@@ -44,6 +44,13 @@ def judge(tmp_path, monkeypatch):
         ("aurora_scheduler", UPSTREAM, {}, "problem", SITE),
         ("aurora_scheduler", UPSTREAM, {"authority": ""}, "remark", "no TLS"),
         ("aurora_scheduler", UPSTREAM.replace("true", "false"), {}, "remark", "IP_MATCH is off"),
+        (
+            "aurora_scheduler",
+            f"{UPSTREAM}LIBPROCESS_SSL_VERIFY_SERVER_CERT=false\n",
+            {},
+            "remark",
+            "SERVER_CERT is off",
+        ),
         ("aurora_scheduler", f"{UPSTREAM}AURORA_GUARD=required\n", {}, "remark", "lacks client use"),
         (
             "aurora_scheduler",
