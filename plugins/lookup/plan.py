@@ -73,6 +73,7 @@ SELECTIONS: dict[str, Callable[..., list[Any]]] = {
     "early_lock_holders": lock_holders.list_early_holders,
     "guarded": guards.list_guarded,
     "lock_holders": lock_holders.lock_hosts,
+    "lost": lock_holders.list_lost_hosts,
     "other_lock_holders": lock_holders.list_other_holders,
     "to_unlock": lock_holders.list_hosts_to_unlock,
     "to_examine": answers.list_hosts_to_examine,

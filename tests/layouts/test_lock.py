@@ -156,6 +156,17 @@ def test_it_stays_while_an_unreachable_machine_may_still_change(servers):
     assert list(find_holders(servers)) == list(servers.addresses)
 
 
+@three_servers
+def test_it_stays_if_one_member_fails_while_another_becomes_unreachable(servers):
+    for host, status in {"zk1": 1, "zk2": 255, "zk3": 1}.items():
+        script = shlex.quote(PYTHON.format(module="component_service", status=status))
+        servers.run_command(host, f"printf %s {script} >/etc/python; chmod +x /etc/python")
+        servers.run_command(host, f"systemctl stop zookeeper; {GIVE_DATA}")
+    done = servers.play("zookeeper", Run("-e ansible_python_interpreter=/etc/python"))
+    assert ("UNREACHABLE" in done.stdout, "failed to update" in done.stdout) == (True, True), done.stdout[-3000:]
+    assert list(find_holders(servers)) == list(servers.addresses)
+
+
 @pytest.mark.parametrize("cluster", [Layout("one machine", security="tls")], indirect=True, ids=str)
 def test_a_failed_rotation_releases_it_and_still_stops_site(cluster):
     check_success(cluster.play("site", Run()))

@@ -9,6 +9,7 @@ from typing import Any
 
 from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import list_unreachable_hosts
 
 Groups = Mapping[str, list[str]]
 # The registered results of lock.yml and of acquire_early.yml in playbooks/plays/tasks.
@@ -45,7 +46,7 @@ def list_hosts_to_unlock(hostvars: Any, groups: Groups) -> list[str]:
 
 
 def list_other_holders(hostvars: Any, groups: Groups, present: list[str]) -> list[str]:
-    """Return the machines that may hold this run's lock, except those that release it themselves because they are `present` in the play."""
+    """Return the machines that may hold this run's lock, except the machines that are `present` in the play and release it themselves."""
     holders = _list_hosts_with(hostvars, groups, LOCK)
     released = set(holders).intersection(present)
     if holders:
@@ -54,3 +55,9 @@ def list_other_holders(hostvars: Any, groups: Groups, present: list[str]) -> lis
         answers = raw(hostvars, host)[EARLY_LOCK].get("results", [])
         holders += [answer["__holder"] for answer in answers if answer.get("acquired")]
     return [host for host in dict.fromkeys(holders) if host not in released]
+
+
+def list_lost_hosts(_hostvars: Any, groups: Groups) -> list[str]:
+    """Return the machines that may have become unreachable during a task."""
+    lost = list_unreachable_hosts()
+    return [host for host in groups["aurora_cluster"] if lost is None or host in lost]

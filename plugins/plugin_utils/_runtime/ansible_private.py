@@ -32,6 +32,11 @@ except ImportError:
     Omit = TemplateContext = None
 
 try:
+    from ansible._internal._plugins._strategy import StrategyContext
+except ImportError:
+    StrategyContext = None
+
+try:
     from ansible.parsing.vault import VaultSecretsContext
 except ImportError:
     VaultSecretsContext = None
@@ -63,6 +68,14 @@ def find_play() -> Play | None:
         play = worker._task.get_play()
         return Play(play._uuid, play.get_path().rpartition(":")[0])
     except AttributeError:
+        return None
+
+
+def list_unreachable_hosts() -> list[str] | None:
+    """Return the hosts that this run has lost, or None if that is unknown. No variable distinguishes lost from failed hosts."""
+    try:
+        return [*StrategyContext.current().tqm._unreachable_hosts]
+    except (AttributeError, ReferenceError):
         return None
 
 

@@ -27,4 +27,5 @@
       when:
         - _run_rollout | default('') == 'in_order' and ansible_play_batch | length == 0
         - ansible_play_hosts_all | map('extract', hostvars) | selectattr('ansible_failed_task', 'defined') | length > 0
+        - query('aurora.cluster.plan', 'lost') == ['all:!all']
       run_once: "{{ _common_in_step }}"
