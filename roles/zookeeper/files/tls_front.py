@@ -52,7 +52,12 @@ async def serve(host: str, client_port: str, tls_port: str, certificate: str) ->
         with contextlib.closing(writer), contextlib.suppress(OSError):  # the client then tries another server
             await relay((reader, writer), await asyncio.open_connection(address, client_port, local_addr=source))
 
-    await asyncio.start_server(admit, address, tls_port, ssl=context, ssl_handshake_timeout=HANDSHAKE, backlog=4096)
+    # Without a free file, asyncio logs `backlog` errors in a row, and serves nobody meanwhile. So only the kernel gets the long queue.
+    server = await asyncio.start_server(
+        admit, address, tls_port, ssl=context, ssl_handshake_timeout=HANDSHAKE, backlog=1
+    )
+    with server.sockets[0].dup() as listener:
+        listener.listen(4096)
     report_ready()
     await wait_for_move(host, address)
     print(f"{host} is no longer {address}, so this program ends, and systemd starts it again.", flush=True)
