@@ -47,6 +47,8 @@ def test_a_new_machine_uses_tls_without_a_handshake(cluster):
 
 @SECURED
 def test_machines_outside_the_limit_stop_using_tls_before_the_server_does(cluster):
+    left = cluster.run_command("agent1", f"cat {FILE}")
+    cluster.run_command("zk1", f"echo '{left}' > {FILE}")  # as if a master or an agent had been there
     run_site(cluster, 0, "--limit", "zk1")
     assert read_ports(cluster) == [[], []]
 

@@ -15,8 +15,10 @@
       ports: "{{ [__zookeeper_front_port, __zookeeper_deployed_front_port] if __zookeeper_front_port else [] }}"
       servers: "{{ _common_zookeeper_tls.servers }}"
     __clients: "{{ 'all' | aurora.cluster._components | reject('equalto', 'zookeeper') | select('in', groups) | map('extract', groups) }}"
+    # A machine keeps the file when its master or agent leaves, and the server's own logins follow it.
+    __own: "{{ [inventory_hostname] if _common_machine.zookeeper_tls.ports | default([]) else [] }}"
   delegate_to: "{{ __client }}"
-  loop: "{{ __clients | flatten | unique if __zookeeper_deployed_front_port not in [0, __zookeeper_front_port] else [] }}"
+  loop: "{{ [__clients, __own] | flatten | unique if __zookeeper_deployed_front_port not in [0, __zookeeper_front_port] else [] }}"
   loop_control: {loop_var: __client}
   register: __zookeeper_told
   ignore_unreachable: true # a dead machine must not prevent the change, and a later run gives it the new port
