@@ -106,6 +106,15 @@ def test_no_member_restarts_without_a_way_back_into_its_ensemble():
     assert {row.state for row in planned} == {"refused"}
 
 
+def test_a_single_server_does_not_restart_behind_an_expired_certificate():
+    """Only its front has one, and the clients could not come back."""
+    seen = member("zookeeper", "standalone")
+    seen["daemons"]["zookeeper-tls.service"] = {**seen["daemons"]["zookeeper.service"], "expired": ["/x.pem"]}
+    [row] = states.plan({"zookeeper": {"a": seen}}, {"zookeeper": ["a"]}, restart={"zookeeper": "requested"})
+    assert row.state == "refused"
+    assert "the certificate of a has expired" in row.reason
+
+
 @pytest.mark.parametrize(
     ("daemon", "own", "others", "may"),
     [
