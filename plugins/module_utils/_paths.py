@@ -14,8 +14,8 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._durable import sync_directory, write_file
 from ansible_collections.aurora.cluster.plugins.module_utils._look.parent_directories import OPEN
 
-# A unit's drop-in directory, and the directories of the monitoring, the balancer and the master.
-EMPTIED = re.compile(r"\.service\.d$|/(etc|usr/local/lib)/cluster-(monitoring|exporter|balancer|master)(/|$)")
+# A unit's drop-in directory, and the components' own directories.
+EMPTIED = re.compile(r"\.service\.d$|/(etc|usr/local/lib)/cluster-[a-z]+(/|$)")
 
 
 def make_directories(path: str) -> None:
