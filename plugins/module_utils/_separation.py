@@ -10,7 +10,10 @@ WAY_OUT = (
     "or set mesos_slave_separate_roles to false, which lets tasks see each other's command lines and temporary files"
 )
 # The mount ends with the shell. Only the copy of a shared mount becomes a slave, and so follows the machine's mounts.
-TRIAL = "findmnt --noheadings --output PROPAGATION --mountpoint / && mount -n -t proc -o hidepid=ptraceable proc /proc"
+TRIAL = """
+findmnt --noheadings --output PROPAGATION --mountpoint / && mount -n -t proc -o hidepid=ptraceable proc /proc || exit
+setpriv --dump | grep --quiet sys_ptrace || { echo root lacks CAP_SYS_PTRACE >&2; exit 1; }
+"""
 
 
 def find_obstacle(run: Callable[..., tuple[int, str, str]]) -> str:
@@ -20,7 +23,7 @@ def find_obstacle(run: Callable[..., tuple[int, str, str]]) -> str:
         reason = errors.strip().partition("\n")[0]
         return (
             f"tasks cannot get a /proc that hides other users' processes ({reason}): use Linux 5.8 or later, "
-            f"and let a container create mounts, {WAY_OUT}"
+            f"and let a container create mounts and keep CAP_SYS_PTRACE, {WAY_OUT}"
         )
     if "slave" not in propagation:
         return (

@@ -113,8 +113,9 @@ def test_a_task_follows_the_mounts_of_the_machine_and_changes_none(start):
     assert finish(program).split() == ["/run/late/file", "0"]
 
 
-def test_a_task_does_not_start_without_the_protection(start):
-    program = start("daemon", {"name": "p", "cmdline": "true"}, before=["setpriv", "--bounding-set=-sys_admin"])
+@pytest.mark.parametrize("missing", ["sys_admin", "sys_ptrace"])
+def test_a_task_does_not_start_without_the_protection(start, missing):
+    program = start("daemon", {"name": "p", "cmdline": "true"}, before=["setpriv", f"--bounding-set=-{missing}"])
     program.wait(60)
     assert program.agent.states() == ["TASK_STARTING", "TASK_FAILED"]
     assert "set mesos_slave_separate_roles to false" in program.agent.updates[-1]["message"]

@@ -31,11 +31,12 @@ UNSAFE_FLAGS = {
     "custom_executor_config": ".",
 }
 # What the agent's unit must allow its executors, in lower case: the usual name, and others that do as well.
-FOR_MOUNTS = {
-    "RestrictNamespaces": ("mnt",),
-    "CapabilityBoundingSet": ("cap_sys_admin",),
-    "SystemCallFilter": ("@mount", "mount", "@known"),
-}
+FOR_MOUNTS = (
+    ("RestrictNamespaces", ("mnt",)),
+    ("CapabilityBoundingSet", ("cap_sys_admin",)),
+    ("CapabilityBoundingSet", ("cap_sys_ptrace",)),
+    ("SystemCallFilter", ("@mount", "mount", "@known")),
+)
 
 
 def _overlap(one: str, other: str) -> bool:
@@ -98,7 +99,7 @@ def _find_unit_problems(variables: Variables) -> Iterator[str]:
     options = variables.get("mesos_slave_unit_options")
     if not isinstance(options, dict) or not is_true(variables.get("mesos_slave_separate_roles", True)):
         return
-    for setting, needed in FOR_MOUNTS.items():
+    for setting, needed in FOR_MOUNTS:
         if options.get(setting) is not None and not _permits(options[setting], needed):
             yield (
                 f"mesos_slave_unit_options: {setting} would keep the executor from hiding other users' processes from a task: "

@@ -17,6 +17,14 @@ from .mounts import BIND, NODEV, NOEXEC, NOSUID, RDONLY, REC, call, enter_namesp
 # On the system bus, systemd shows anybody the command lines of all units. Root's systemctl has a socket of its own.
 BUS = b"/run/dbus"
 SAFE = NOSUID | NODEV | NOEXEC
+CAP_SYS_PTRACE = 19
+
+
+def check_capability() -> None:
+    """Without it, the new /proc would hide the task from this program too, which then could not stop it."""
+    effective = Path("/proc/self/status").read_bytes().partition(b"\nCapEff:")[2].split()[0]
+    if not int(effective, 16) >> CAP_SYS_PTRACE & 1:
+        raise PermissionError("the executor lacks CAP_SYS_PTRACE")
 
 
 def list_covers() -> list[bytes]:
@@ -52,6 +60,7 @@ def hide_processes() -> None:
     """This holds for the calling thread, and for all threads and processes that it starts. Raises JobError."""
     try:
         enter_namespace()
+        check_capability()
         replace_proc()
         cover_bus()
     except OSError as error:

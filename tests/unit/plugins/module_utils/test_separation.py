@@ -27,6 +27,7 @@ def test_only_a_machine_with_shared_mounts_and_the_right_to_mount_passes():
     refusal = find_obstacle(machine("shared", "setpriv", "--bounding-set=-sys_admin"))
     assert "(unshare: " in refusal
     assert "mesos_slave_separate_roles to false" in refusal
+    assert "lacks CAP_SYS_PTRACE" in find_obstacle(machine("shared", "setpriv", "--bounding-set=-sys_ptrace"))
 
 
 def test_the_trial_runs_only_if_tasks_are_to_be_separated():

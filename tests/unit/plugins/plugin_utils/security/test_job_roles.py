@@ -110,7 +110,8 @@ def test_one_variable_keeps_tasks_together():
     ("setting", "refused", "accepted"),
     [
         ("RestrictNamespaces", [True, "yes", "~mnt net", "net"], [False, "no", "", "mnt", "~user"]),
-        ("CapabilityBoundingSet", ["~CAP_SYS_ADMIN", "CAP_KILL"], ["~CAP_SYS_TIME", ["CAP_KILL", "CAP_SYS_ADMIN"]]),
+        ("CapabilityBoundingSet", ["~CAP_SYS_ADMIN", "CAP_KILL"], ["~CAP_SYS_TIME"]),
+        ("CapabilityBoundingSet", ["~CAP_SYS_PTRACE", "CAP_SYS_ADMIN"], [["CAP_SYS_PTRACE", "CAP_SYS_ADMIN"]]),
         ("SystemCallFilter", ["@system-service", ["~@reboot", "~@mount"]], ["~@reboot", "@system-service @mount"]),
     ],
 )
