@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# run.sh [SUITE…]: whether the executor limits its tasks on a plain Debian, with systemd and cgroup version 2, in an emulated machine:
+# run.sh [SUITE…]: whether the executor limits its tasks and keeps roles apart on a plain Debian, with systemd and cgroup version 2, in an emulated machine:
 # first under a stand-in for the agent (inside.py), then in a whole cluster (cluster.py).
 # Debian 12 and 13 (bookworm, trixie) unless told otherwise. Needs root, qemu-system-x86, mmdebstrap and e2fsprogs.
 # A machine is made once, in .cache/limits/SUITE; that takes some minutes, and a run five to ten.
 set -euo pipefail
 here="$(dirname "$(realpath "$0")")"; cache="$(realpath -m "$here/../../../../.cache/limits")"
 # The machine's own, and what Mesos, ZooKeeper, the scheduler and the tests need.
-debian=systemd,systemd-sysv,python3,linux-image-cloud-amd64,initramfs-tools
+debian=systemd,systemd-sysv,dbus,python3,linux-image-cloud-amd64,initramfs-tools
 debian+=,libapr1,libcurl4,libsasl2-modules,libsvn1,default-jre-headless,libzookeeper-java,python3-jinja2,python3-kazoo,python3-pytest
 
 make_machine() { # SUITE DIRECTORY
@@ -48,5 +48,5 @@ for suite; do
     -kernel "$work"/root/boot/vmlinuz-* -initrd "$work"/root/boot/initrd.img-* -drive "file=$work/disk,format=raw,if=virtio" \
     -append 'root=/dev/vda rw console=ttyS0 quiet systemd.show_status=0' </dev/null | tee "$work/log"
   grep -q 'LIMITS HOLD' "$work/log"
-  grep -q '1 passed' "$work/log"
+  grep -q '2 passed' "$work/log"
 done
