@@ -73,8 +73,10 @@ def list_wiped_hosts(hosts: list[str], hostvars: Hostvars, here: str, asked_here
 def list_audit_remarks(hosts: list[str], hostvars: Hostvars) -> list[str]:
     """The filter _audit_remarks: return the remarks of each machine's security report, after the machine's name."""
     remarks = [f"{host}: {remark}" for host in hosts for remark in hostvars[host]["__report"]["remarks"]]
-    if any("mesos_slave" in hostvars[host].get("group_names", ()) for host in hosts):
-        remarks.append("Every task sees the command lines of the other tasks on its agent.")
+    agents = [host for host in hosts if "mesos_slave" in hostvars[host].get("group_names", ())]
+    if shared := [host for host in agents if not hostvars[host]["__report"]["separates_roles"]]:
+        where = "" if shared == agents else f"{', '.join(shared)}: "
+        remarks.append(f"{where}Every task sees the command lines of the other tasks on its agent.")
     return remarks
 
 

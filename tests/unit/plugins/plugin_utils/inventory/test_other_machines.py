@@ -80,3 +80,13 @@ def test_rows_are_selected_by_whole_values():
 def test_a_firewall_is_a_pending_change():
     assert not questions.has_pending_changes(give("__aurora_cluster_plan", {"rows": []}))
     assert questions.has_pending_changes(give("__aurora_cluster_plan", {"rows": [], "firewalls": [{"host": "a"}]}))
+
+
+def test_audit_names_only_agents_whose_tasks_see_each_other():
+    hostvars = {
+        name: {"group_names": ["mesos_slave"], "__report": {"remarks": [], "separates_roles": name == "a"}}
+        for name in "ab"
+    }
+    text = "Every task sees the command lines of the other tasks on its agent."
+    said = [others.list_audit_remarks(hosts, hostvars) for hosts in (["a"], ["b"], ["a", "b"])]
+    assert said == [[], [text], [f"b: {text}"]]
