@@ -37,8 +37,9 @@ for build in "$here"/../../../*/build.py; do python3 "$build" "$cache/packages" 
 for suite; do
   work="$cache/$suite"
   grep -qsxF "$debian" "$work/ready" || make_machine "$suite" "$work"
-  rm -rf "$work"/root/{embedded,packages}; mkdir -p "$work/root/embedded/aurora" "$work/root/packages"
+  rm -rf "$work"/root/{embedded,packages}; mkdir -p "$work"/root/{embedded/aurora,packages,tests/support}
   cp -r "$here/.." "$work/root/embedded/aurora/tests"
+  cp "$here/../../../../tests/support/ports.py" "$work/root/tests/support/"  # for conftest.py
   cp "$cache"/packages/mesos_*.deb "$work/root/packages/"
   for package in "$cache"/packages/aurora-*.deb; do dpkg-deb -x "$package" "$work/root"; done
   truncate --size=0 "$work/disk"; truncate --size=3G "$work/disk"
