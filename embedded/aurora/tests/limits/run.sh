@@ -18,7 +18,7 @@ make_machine() { # SUITE DIRECTORY
 Type=oneshot
 Environment=PYTHONPATH=/embedded/aurora/tests AURORA_CLUSTER_PACKAGES=/packages
 ExecStart=/usr/bin/python3 /embedded/aurora/tests/limits/inside.py
-ExecStart=/usr/bin/python3 -m pytest -p no:cacheprovider -qs /embedded/aurora/tests/limits/cluster.py
+ExecStart=/usr/bin/python3 -m pytest --noconftest -p no:cacheprovider -qs /embedded/aurora/tests/limits/cluster.py
 ExecStopPost=/usr/bin/systemctl poweroff --force --force
 StandardOutput=tty
 StandardError=tty
