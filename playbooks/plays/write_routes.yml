@@ -8,7 +8,14 @@
   any_errors_fatal: true
   become: true
   tasks:
-    - name: Write the files that need no restart
-      ansible.builtin.import_tasks: ../../roles/_common/tasks/rollout/write.yml
-      vars:
-        _common_role: mesos_slave
+    - name: Write the routes
+      block:
+        - name: Write the files that need no restart
+          ansible.builtin.import_tasks: ../../roles/_common/tasks/rollout/write.yml
+          vars:
+            _common_role: mesos_slave
+      always:
+        - name: Release the lock after a failure
+          ansible.builtin.include_tasks: tasks/release_lock.yml
+          when: ansible_play_batch | length == 0 and query('aurora.cluster.plan', 'lost') == ['all:!all']
+          run_once: true

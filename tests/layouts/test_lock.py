@@ -175,3 +175,12 @@ def test_a_failed_rotation_releases_it_and_still_stops_site(cluster):
     done = cluster.play("site", Run(WAIT))
     check_refusal(done, "aurora.cluster.rotate has not finished")
     assert (crashes(done.stdout), find_holders(cluster)) == ([], {})
+
+
+@pytest.mark.parametrize("cluster", [Layout("three of each")], indirect=True, ids=str)
+def test_a_failed_write_of_the_routes_releases_it(cluster):
+    check_success(cluster.play("site", Run()))
+    routes = '{"cluster_balancer_routes":{"blog.example.org":"www-data/prod/blog"}}'
+    said = play_broken(cluster, "mesos_slave", ["two"], "component_files", options=f"-e {routes}")
+    assert "fatal: [two]" in said.partition("PLAY [Write the agents' routes")[2]
+    assert find_holders(cluster) == {}

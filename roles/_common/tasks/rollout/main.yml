@@ -21,11 +21,10 @@
       ansible.builtin.include_tasks: "{{ role_path }}/../_common/tasks/rollout/in_order.yml"
       when: _common_phase in ['join', 'roll']
   always:
-    # Only after a task has failed. An unreachable machine may still run its task, and Ansible may go on with the next play.
+    # Only after a task has failed. An unreachable machine may still run its task, and Ansible may continue with the next play.
     - name: Release the lock after a failure
       ansible.builtin.include_tasks: "{{ role_path }}/../_common/tasks/rollout/release_lock.yml"
       when:
         - _run_rollout | default('') == 'in_order' and ansible_play_batch | length == 0
-        - ansible_play_hosts_all | map('extract', hostvars) | selectattr('ansible_failed_task', 'defined') | length > 0
         - query('aurora.cluster.plan', 'lost') == ['all:!all']
       run_once: "{{ _common_in_step }}"
