@@ -83,7 +83,13 @@
         - name: Reacquire the cluster lock
           aurora.cluster.cluster_lock:
             state: held
+          register: __reacquired
           when: __aurora_cluster_lock is defined
+
+        - name: Stop if another run has taken the lock during the reboot
+          ansible.builtin.fail:
+            msg: "{{ __reacquired.refusal }}"
+          when: __reacquired.refusal | default('') | length > 0
 
         - name: Write the cluster's names into the hosts file again
           ansible.builtin.include_role: *names
