@@ -7,7 +7,8 @@ breaking_changes:
     A certificate that is due, but valid for another 30 days, only causes a warning. Local machines are exempt.
   - >-
     ``plan``, ``status``, ``preflight``, the other playbooks that only read, and ``--check`` write no secrets, so they work in a read-only project.
-    The lookups ``password`` and ``secrets`` return stand-ins there.
+    The lookups ``password`` and ``secrets`` return stand-ins for missing secrets there, also in a task with ``check_mode: false``.
+    So run ``aurora.cluster.secrets`` before you check a play whose task stores such a password.
     If you ran ``plan`` to create secrets or to update their ``.gitignore``, run ``aurora.cluster.secrets``.
   - >-
     A new cluster is refused a default ``.secrets`` that is recorded for another ``aurora_cluster_name``,

@@ -4,7 +4,7 @@
 - name: Install software
   hosts: "{{ query('aurora.cluster.plan', 'lacking_programs') }}"
   gather_facts: false
-  # Every machine goes on to its next package without waiting for the others.
+  # Every machine continues with its next package without waiting for the others.
   strategy: ansible.builtin.free
   become: true
   tasks:
@@ -26,8 +26,8 @@
           ansible.builtin.include_tasks: tasks/release_lock.yml
           when: ansible_play_batch | length == 0
 
-# The strategy above, and a play before this one, let the other machines go on when one fails; nothing may start on the survivors
-# alone. localhost is there when all have failed, and all because --limit would leave out localhost.
+# The strategy above, and a play before this one, let the other machines go on when one fails; nothing may start on only the
+# survivors. localhost is there when all have failed, and all because --limit would leave out localhost.
 - name: Check that the installation succeeded on every machine
   hosts: "{{ 'all:!all' if query('aurora.cluster.plan', 'lacking_programs') == ['all:!all'] else 'localhost,all' }}"
   gather_facts: false

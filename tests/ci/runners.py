@@ -22,7 +22,7 @@ ORIGIN = DIRECTORY / "project.git"
 WORK = Path(tempfile.mkdtemp(prefix="long-ci-"))  # not in the checkout, because the path of ssh's sockets must be short
 INSTALLED = WORK / "installed"
 MEMORY = {"node1": "2048M", "node2": "1024M"}
-# The lock tells computers apart by their boot id and their processes.
+# The lock distinguishes computers by their boot id and their processes.
 OTHER_COMPUTER = 'hostname "$1" && mount --bind "$2" /proc/sys/kernel/random/boot_id && bash -eo pipefail -c "$3"'
 GIT = "git -c user.name=operator -c user.email=operator@example.org"
 

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The ports that an agent holds against its tasks: those that a daemon opens at a single address."""
+"""The ports that an agent holds against its tasks: each port that a daemon opens at a single address."""
 
 from __future__ import annotations
 

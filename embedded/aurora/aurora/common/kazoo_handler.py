@@ -20,7 +20,7 @@ CONNECT, HANDSHAKE = 2, 5  # seconds for one server. Kazoo would wait for a whol
 
 
 class Handler(SequentialThreadingHandler):
-    """Uses only TLS if the machine has switched to it. Each connection decides anew, because a task can outlive a switch or an authority."""
+    """Uses only TLS if the machine has switched to it. Each connection decides again, because a task can outlive a switch or an authority."""
 
     def __init__(self, hosts: str, wants_tls: bool) -> None:
         super().__init__()

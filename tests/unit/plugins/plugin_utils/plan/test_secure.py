@@ -39,7 +39,7 @@ BOTH, SWITCHING = ["zookeeper", "mesos_master"], ["zookeeper"]
         (cluster([""] * 3, [""] * 3), way("none", BOTH, SWITCHING)),
         (cluster([FORMER] * 3, [FORMER] * 3, FORMER), way("authentication", BOTH, SWITCHING)),
         (cluster([NEW] * 3, [NEW] * 3, NEW), way("tls", [], [], to_do=False)),
-        # A single server of ZooKeeper has nobody to prove itself to, but the masters need its TLS port.
+        # A single server of ZooKeeper authenticates to nobody, but the masters need its TLS port.
         (cluster([""], [""]), way("none", BOTH, [])),
         ({"zookeeper": {"m0": ""}}, way("none", [], [])),
         # Runs that were cut off: in the first step, in the second, and in the last.
