@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import shlex
 import shutil
 from pathlib import Path
 from subprocess import DEVNULL, check_output
@@ -15,6 +16,13 @@ from layouts.pretend import Machines
 from layouts.test_module_calls import PACKAGES
 from released_samples import SAMPLES, run_tasks
 from run_ansible import run_ansible
+
+# It stands for the compiler of the guard, and fails for a jar that says "fork".
+JAVA = """#!/bin/sh
+while [ "$1" != -classpath ]; do shift; done
+if grep -q fork "$2"; then echo "error: cannot find symbol" >&2; exit 1; fi
+cp "$2" "$4/Guard.class"
+"""
 
 
 class Project:
@@ -42,6 +50,11 @@ class Project:
         for package, variable in PACKAGES.items():
             make_deb(directory / f"{package}_{default(variable)}_all.deb", package, str(default(variable)))
         make_deb(directory / "releases/aurora-scheduler_0.25.0_amd64.deb", "aurora-scheduler", "0.25.0")
+        java = "/usr/local/sbin/java"
+        for machine in self.addresses:  # the pretended apt installs no files
+            self.run_command(
+                machine, f"echo >/usr/lib/aurora.jar; printf %s {shlex.quote(JAVA)} >{java}; chmod 755 {java}"
+            )
 
     def run(self, *command: str | Path, directory: str = ".") -> str:
         """Run one of Ansible's commands, which must succeed, and return its output."""

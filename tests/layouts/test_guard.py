@@ -10,6 +10,7 @@ import pytest
 import yaml
 from layouts.inventories import Layout
 from layouts.runs import Run
+from layouts.sample_project import JAVA
 
 LAYOUT = Layout("one machine", security="tls")
 pytestmark = [
@@ -17,11 +18,6 @@ pytestmark = [
     pytest.mark.xdist_group("guard"),
     pytest.mark.parametrize("cluster", [LAYOUT], indirect=True, ids=str),
 ]
-JAVA = """#!/bin/sh
-while [ "$1" != -classpath ]; do shift; done
-if grep -q fork "$2"; then echo "error: cannot find symbol" >&2; exit 1; fi
-cp "$2" "$4/Guard.class"
-"""
 VARIABLES = {
     "aurora_scheduler_install_method": "none",
     "aurora_scheduler_program": "/opt/aurora/bin/aurora-scheduler",
