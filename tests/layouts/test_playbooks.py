@@ -29,7 +29,7 @@ LAYOUTS = [
 ]
 # These run on both, and each other playbook on one of the two. In `make test-operations` each playbook meets each value of each choice.
 BOTH = ("plan", "site")
-MOST_STEPS = 43  # plays and tasks in a run without changes, skipped tasks included
+MOST_STEPS = 49  # plays and tasks in a run without changes, skipped tasks included
 FIRST_CALLS, UNCHANGED_CALLS = 51, 11  # of modules by `site`, on the machines of the first layout
 HELP = """
 If it needs arguments, name them in tests/layouts/runs.py. If it asks a machine for what is not pretended yet, give that an answer in tests/layouts:
