@@ -18,7 +18,7 @@ def list_units_to_renew(seen: Mapping[str, Any], order: Mapping[str, Any], only_
     for unit, daemon in seen["daemons"].items():
         # In check mode nothing was written, and what would have been still differs.
         is_unwritten = only_checks and any(how not in RIGHTS for how in daemon["differs"].values())
-        if daemon["active"] and (daemon["unread"] or daemon["hangs"] or is_unwritten or order.get("restarts")):
+        if daemon["active"] and (daemon["unread"] or daemon.get("hangs") or is_unwritten or order.get("restarts")):
             units.append(unit)
     return [] if order.get("keeps_running") else units
 
