@@ -95,6 +95,14 @@ def test_a_root_with_the_nodes_of_others_stays_open(server):
     assert (problems, "/brokers" in remark) == ([], True)
 
 
+def test_the_node_of_the_executors_is_the_clusters_under_any_name(server):
+    with znodes.connect(server, ("executors:e",)) as session:
+        session.write("/services", "", znodes.closed("executors:e"))
+    assert audit(server)[0][0].endswith("change its ACL. Run aurora.cluster.site")
+    run_module(server)
+    assert list_open(server) == []
+
+
 def test_the_root_opens_again(server):
     run_module(server)
     assert run_module(server, "unchanged") == []
