@@ -124,7 +124,11 @@ class Follower:
             for source in sorted(self._stale):
                 self._stale.discard(source)
                 try:
-                    self._found[source] = self._read_servers(source, addresses)
+                    servers = self._read_servers(source, addresses)
+                    if self._found.get(source, {}).keys() - servers.keys() and not self._reader.admits_clients():
+                        self._reread = 0.0  # the missing executors may run, and be unable to return
+                        return False
+                    self._found[source] = servers
                     self.forbidden.discard(source)
                 except NoAuthError:
                     if source not in self.forbidden:

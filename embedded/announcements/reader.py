@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import contextlib
+import itertools
 import json
 import threading
 from collections.abc import Callable
@@ -51,6 +52,16 @@ class Reader:
         """Return whether the machine has switched to TLS since this client connected."""
         with contextlib.suppress(OSError):
             return self._handler.is_plain and bool(self._handler.read_tls_ports())
+        return False
+
+    def admits_clients(self) -> bool:
+        """Return whether a server takes new connections. An open one outlives an expired certificate, or a new rule of a firewall."""
+        with contextlib.suppress(OSError):
+            if not (ports := self._handler.read_tls_ports()):
+                return True
+            for server, port in itertools.product(self._handler.servers, ports):
+                with contextlib.suppress(OSError), self._handler.connect_tls(server.rpartition(":")[0], port):
+                    return True
         return False
 
     def close(self) -> None:

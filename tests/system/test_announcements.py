@@ -111,6 +111,25 @@ def test_the_follower_switches_to_tls_and_keeps_its_instances_if_only_that_port_
         assert (follower.in_contact, [*follower.known.values()]) == (False, [servers])
 
 
+def test_the_follower_keeps_an_instance_that_could_not_connect_again(package, place, tmp_path, monkeypatch):
+    machine, port = Machine(tmp_path, "IP:127.0.0.1"), free_port()
+    monkeypatch.setattr(package.kazoo_handler, "TLS_FILE", machine.file)
+    monkeypatch.setattr(package.kazoo_handler, "AUTHORITY", machine.authority)
+    machine.switch([place.ensemble], port)
+    place.announce("www/prod/late", 31005)
+    with machine.front(place.ensemble, port), follow(package, place, "www/prod/late:") as follower:
+        servers, authority = wait_for_servers(follower), machine.authority.read_text()
+        machine.authority.write_text("")  # only new handshakes fail
+        place.zk.delete("/services/www/prod/late", recursive=True)
+        until(
+            "it has noticed",
+            lambda: follower.update() or not follower.in_contact or follower.known != {"www/prod/late:": servers},
+        )
+        assert [*follower.known.values()] == [servers]
+        machine.authority.write_text(authority)
+        until("the instance is gone", lambda: follower.update() or not any(follower.known.values()))
+
+
 def test_kazoo_refuses_the_certificate_of_another_machine(package, place, tmp_path, monkeypatch):
     machine, port = Machine(tmp_path, "DNS:other"), free_port()
     monkeypatch.setattr(package.kazoo_handler, "TLS_FILE", machine.file)
