@@ -67,8 +67,10 @@ class Machine:
 
 class Echo(socketserver.BaseRequestHandler):
     def handle(self) -> None:
-        self.server.senders.append(self.client_address[0])
         with contextlib.suppress(OSError):
+            if self.request.recv(5, socket.MSG_PEEK) == b"srvr":  # the front's own question
+                return
+            self.server.senders.append(self.client_address[0])
             while data := self.request.recv(1 << 16):
                 self.request.sendall(data)
 

@@ -7,8 +7,10 @@ import contextlib
 import resource
 import socket
 import ssl
+import threading
 import time
 
+import pytest
 from ports import free_port
 from zookeeper_tls import Machine, serve_echo
 
@@ -29,9 +31,35 @@ def test_a_front_without_a_free_file_keeps_serving_and_logs_little(tmp_path, cap
         for _ in range(30):  # these wait in the kernel's queue
             connect()
         deadline = time.monotonic() + 60
-        while "Traceback" not in said and time.monotonic() < deadline:
+        while "Cannot accept" not in said and time.monotonic() < deadline:
             time.sleep(0.05)
             said += capfd.readouterr().err
         session.sendall(b"2")
         assert session.recv(1) == b"2"
-    assert 0 < (said + capfd.readouterr().err).count("Traceback") < 1000
+    assert 0 < (said + capfd.readouterr().err).count("Cannot accept") < 100
+
+
+def test_a_handshake_waits_for_the_election_and_needs_a_running_server(tmp_path):
+    machine, port, answers = Machine(tmp_path), free_port(), [b"not currently serving"] * 2 + [b"Mode: leader"]
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.load_verify_locations(machine.authority)
+    server, asked = socket.create_server(("127.0.0.1", 0)), []
+
+    def answer():
+        for text in answers:
+            with server.accept()[0] as connection:
+                asked.append(connection.recv(4))
+                connection.sendall(text)
+
+    def shake_hands():
+        context.wrap_socket(socket.create_connection(("127.0.0.1", port), 60), server_hostname="localhost").close()
+
+    with machine.front(f"localhost:{server.getsockname()[1]}", port):
+        with server:
+            threading.Thread(target=answer, daemon=True).start()
+            began = time.monotonic()
+            shake_hands()
+            assert asked == [b"srvr"] * 3 or time.monotonic() - began > 1.5  # the wait has a limit
+            server.shutdown(socket.SHUT_RDWR)
+        with pytest.raises(OSError, match=r"EOF|reset"):
+            shake_hands()
