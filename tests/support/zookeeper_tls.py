@@ -69,6 +69,7 @@ class Echo(socketserver.BaseRequestHandler):
     def handle(self) -> None:
         with contextlib.suppress(OSError):
             if self.request.recv(5, socket.MSG_PEEK) == b"srvr":  # the front's own question
+                self.request.sendall(self.request.recv(4))
                 return
             self.server.senders.append(self.client_address[0])
             while data := self.request.recv(1 << 16):
