@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import functools
 import logging
 import socket
 import threading
@@ -119,13 +120,14 @@ class Follower:
             self._reread = time.monotonic() + REREAD
             self._stale.update(self.sources)
         addresses: dict[str, str] = {}
+        admits_clients = functools.cache(self._reader.admits_clients)  # one handshake for all jobs
         try:
             self._reader.client.exists_async("/").get(timeout=ANSWER)
             for source in sorted(self._stale):
                 self._stale.discard(source)
                 try:
                     servers = self._read_servers(source, addresses)
-                    if self._found.get(source, {}).keys() - servers.keys() and not self._reader.admits_clients():
+                    if self._found.get(source, {}).keys() - servers.keys() and not admits_clients():
                         self._reread = 0.0  # the missing executors may run, and be unable to return
                         return False
                     self._found[source] = servers

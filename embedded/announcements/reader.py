@@ -59,8 +59,10 @@ class Reader:
         with contextlib.suppress(OSError):
             if not (ports := self._handler.read_tls_ports()):
                 return True
-            for server, port in itertools.product(self._handler.servers, ports):
-                with contextlib.suppress(OSError), self._handler.connect_tls(server.rpartition(":")[0], port):
+            hosts = [server.rpartition(":")[0] for server in self._handler.servers]
+            # The session's server comes first, because a dead one would take longer than a leaving task waits.
+            for host, port in (*self._handler.reached, *itertools.product(hosts, ports)):
+                with contextlib.suppress(OSError), self._handler.connect_tls(host, port):
                     return True
         return False
 

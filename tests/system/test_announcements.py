@@ -130,6 +130,23 @@ def test_the_follower_keeps_an_instance_that_could_not_connect_again(package, pl
         until("the instance is gone", lambda: follower.update() or not any(follower.known.values()))
 
 
+def test_a_leave_waits_for_no_silent_server(package, place, tmp_path, monkeypatch):
+    machine, port, asked = Machine(tmp_path, "IP:127.0.0.1"), free_port(), []
+    monkeypatch.setattr(package.kazoo_handler, "TLS_FILE", machine.file)
+    monkeypatch.setattr(package.kazoo_handler, "AUTHORITY", machine.authority)
+    machine.switch([place.ensemble], free_port(), port)
+    place.announce("www/prod/leaves", 31006)
+    with machine.front(place.ensemble, port), follow(package, place, "www/prod/leaves:") as follower:
+        wait_for_servers(follower)
+        connect = package.kazoo_handler.Handler.connect_tls
+        monkeypatch.setattr(
+            package.kazoo_handler.Handler, "connect_tls", lambda *words: asked.append(words[1:]) or connect(*words)
+        )
+        place.zk.delete("/services/www/prod/leaves", recursive=True)
+        until("the instance is gone", lambda: follower.update() or not any(follower.known.values()))
+    assert asked == [("127.0.0.1", port)]
+
+
 def test_kazoo_refuses_the_certificate_of_another_machine(package, place, tmp_path, monkeypatch):
     machine, port = Machine(tmp_path, "DNS:other"), free_port()
     monkeypatch.setattr(package.kazoo_handler, "TLS_FILE", machine.file)

@@ -26,6 +26,7 @@ class Handler(SequentialThreadingHandler):
         super().__init__()
         self.servers = {server.strip() for server in hosts.partition("/")[0].lower().split(",") if wants_tls}
         self.is_plain = False  # of the last attempt
+        self.reached: list[tuple[str, int]] = []  # the address and port of the last handshake, if there was one
 
     def read_tls_ports(self) -> list[int]:
         try:
@@ -59,7 +60,9 @@ class Handler(SequentialThreadingHandler):
             context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
             context.load_verify_locations(AUTHORITY)
             plain.settimeout(HANDSHAKE)
-            return context.wrap_socket(plain, server_hostname=self.find_name(address))
+            connection = context.wrap_socket(plain, server_hostname=self.find_name(address))
+        self.reached = [(address, port)]
+        return connection
 
     def select(self, readers: list[Any], *others: Any, **options: Any) -> Any:
         """Kazoo would overlook an answer that came in one TLS record with the one before."""
