@@ -5,6 +5,8 @@
 from __future__ import annotations
 
 import contextlib
+import hashlib
+import json
 import re
 import socket
 from collections.abc import Callable
@@ -60,6 +62,15 @@ def describe_machine(with_faults: bool) -> dict[str, Any]:
     served, choice = re.search(r'^TLS_PORT="(\d+)"', read_text(FRONT_SETTINGS), re.MULTILINE), read_choice()
     faults = find_failures(choice, find_fault) if with_faults else {}
     return {"served": int(served[1]) if served else 0, "ports": choice["ports"], "faults": faults}
+
+
+def keep_ports(file: dict[str, Any]) -> dict[str, Any]:
+    """Return the wanted file. If it announces a new port, the machine keeps its own too, because an earlier change may be unfinished."""
+    wanted = json.loads(file["content"])
+    if len(wanted["ports"]) < 2:
+        return file
+    content = json.dumps({**wanted, "ports": [*dict.fromkeys(wanted["ports"] + read_choice()["ports"])]})
+    return {**file, "content": content, "sha256": hashlib.sha256(content.encode()).hexdigest()}
 
 
 def judge_switch(wanted: Choice, at_once: bool) -> tuple[bool, str]:

@@ -50,7 +50,7 @@ class Handler(SequentialThreadingHandler):
         self.is_plain = not ports
         if self.is_plain:
             return super().create_connection(*arguments, **{**options, "timeout": CONNECT})
-        for port in ports[:-1]:  # there are two while the port changes
+        for port in ports[:-1]:  # there are several while the port changes
             with contextlib.suppress(OSError):
                 return self.connect_tls(options["address"][0], port)
         return self.connect_tls(options["address"][0], ports[-1])

@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import json
 import socket
 
 import pytest
@@ -56,6 +57,16 @@ def test_with_a_server_down_a_switched_machine_only_keeps_its_old_port(place, be
     machine, server = place
     machine.switch([server], *before)
     assert zookeeper_tls.judge_switch({"ports": after, "servers": [server, DOWN]}, False)[0] == allowed
+
+
+@pytest.mark.parametrize(("told", "ports"), [([4, 3], [4, 3, 2]), ([2, 3], [2, 3]), ([], [])])
+def test_a_machine_learns_a_new_port_after_an_unfinished_change(place, told, ports):
+    machine, server = place
+    machine.switch([server], 3, 2)
+    wanted = json.loads(
+        zookeeper_tls.keep_ports({"content": json.dumps({"ports": told, "servers": [server]})})["content"]
+    )
+    assert (wanted["ports"], zookeeper_tls.judge_switch(wanted, False)) == (ports, (True, ""))
 
 
 def test_a_login_never_falls_back(place):
