@@ -19,12 +19,19 @@
   strategy: ansible.builtin.linear
   become: true
   tasks:
-    - name: Plan the removal
-      ansible.builtin.import_tasks: plays/tasks/plan_removal.yml
-      vars:
-        _run_removed_components: [cluster_balancer]
-        _run_removed_anywhere: [cluster_balancer]
-        _run_removed_packages: []
+    - name: Check what can be removed
+      block:
+        - name: Plan the removal
+          ansible.builtin.import_tasks: plays/tasks/plan_removal.yml
+          vars:
+            _run_removed_components: [cluster_balancer]
+            _run_removed_anywhere: [cluster_balancer]
+            _run_removed_packages: []
+      always:
+        - name: Release the lock after a failure
+          ansible.builtin.include_tasks: plays/tasks/release_lock.yml
+          when: ansible_play_batch | length == 0
+          run_once: true
 
     - name: Lock the cluster
       ansible.builtin.import_tasks: plays/tasks/lock.yml

@@ -19,11 +19,18 @@
   strategy: ansible.builtin.linear
   become: true
   tasks:
-    - name: Plan the removal
-      ansible.builtin.import_tasks: plays/tasks/plan_removal.yml
-      vars:
-        _run_removed_components: [cluster_monitoring]
-        _run_removed_packages: [prometheus-node-exporter]
+    - name: Check what can be removed
+      block:
+        - name: Plan the removal
+          ansible.builtin.import_tasks: plays/tasks/plan_removal.yml
+          vars:
+            _run_removed_components: [cluster_monitoring]
+            _run_removed_packages: [prometheus-node-exporter]
+      always:
+        - name: Release the lock after a failure
+          ansible.builtin.include_tasks: plays/tasks/release_lock.yml
+          when: ansible_play_batch | length == 0
+          run_once: true
 
     - name: Lock the cluster
       ansible.builtin.import_tasks: plays/tasks/lock.yml

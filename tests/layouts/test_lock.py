@@ -95,6 +95,14 @@ def test_a_failed_inspection_releases_the_lock_of_a_waiting_run(servers, module,
 
 
 @three_servers
+@pytest.mark.parametrize("playbook", ["balancer_absent", "monitoring_absent"])
+def test_a_failed_inspection_releases_the_lock_of_a_waiting_removal(cluster, playbook):
+    write_locks(cluster, None)
+    play_broken(cluster, playbook, ["zk3"], "component_facts", options=f"{WAIT} --limit zk3")
+    assert find_holders(cluster) == {}
+
+
+@three_servers
 def test_a_wait_ends_and_leaves_only_the_other_lock(servers):
     write_locks(servers, OTHER, ["zk2"])
     done = servers.play("zookeeper", Run("-e aurora_cluster_lock_timeout=1"))
