@@ -34,6 +34,7 @@ from teams import (
     check_neighbour,
 )
 
+NIGHT = f"example/{ROLE}/prod/night"
 FILE = f"""
 task = SimpleTask("serve", "true")(resources=Resources(cpu=0.1, ram=32 * MB, disk=16 * MB))
 job = Job(cluster="example", role="{ROLE}", environment="prod", task=task)
@@ -202,6 +203,17 @@ def test_the_client_shows_a_hidden_job(run, marked):
 def test_the_client_neither_copies_nor_compares_a_hidden_job(run, command):
     code, said = run(command)
     assert (code, REFUSAL in said) == (10, True), said
+
+
+@pytest.mark.parametrize("command", [f"job restart {WEB}", f"job add {WEB}/0 1", f"cron start {NIGHT}"])
+def test_a_hidden_job_is_not_said_to_differ_from_its_file(run, marked, command):
+    marked.turn()
+    said = run(f"{command} --config jobs.aurora")[1]
+    assert ("cannot be compared" in said, "differs" in said, "bob lacks permission" in said) == (True, False, True), (
+        said
+    )
+    code, said = run(f"{command} --config jobs.aurora --bind day=3")
+    assert (code, "cannot be compared" in said, "another job" in said) == (6, True, False), said
 
 
 def test_an_update_of_a_hidden_job_is_refused_by_the_name_of_the_login(run):

@@ -3,6 +3,7 @@
 
 from typing import Any
 
+from ...common.hidden import has_marker
 from ..exit_codes import BAD_PARAMETER, Exit, tell
 from ..job_files import same
 from .command import ACTIVE, Command
@@ -22,6 +23,12 @@ def check_file(command: Command, configs: list[dict[str, Any]], remedy: str, cou
     if command.file and is_stored(command, configs, count):
         return
     fact = f"this command runs {command.name} as the scheduler has stored it"
+    if command.file and has_marker(configs):
+        doubt = f"{fact}. It is hidden from your login, so it cannot be compared with {command.file}"
+        if command.options.bind:
+            raise Exit(BAD_PARAMETER, f"Nothing has been changed: {doubt}. Leave out --bind")
+        tell(f"WARNING: {doubt}")
+        return
     if command.options.bind:
         why = f"{command.file} gives another job with these values" if command.file else "there is no --config"
         raise Exit(
