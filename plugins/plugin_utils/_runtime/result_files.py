@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from datetime import UTC, datetime
 from typing import Any
 
+from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.module_utils._durable import write_file
 
 
@@ -31,4 +32,8 @@ def clear_result(variable: str, path: str) -> dict[str, Any]:
 
 def write_result(path: str, cluster: str, result: Mapping[str, Any]) -> None:
     now = datetime.now(UTC).isoformat(timespec="seconds")
-    write_file(os.path.realpath(path), json.dumps({"cluster": cluster, "time": now, **result}, indent=2) + "\n", 0o644)
+    text = json.dumps({"cluster": cluster, "time": now, **result}, indent=2) + "\n"
+    try:
+        write_file(os.path.realpath(path), text, 0o644)
+    except OSError as error:
+        raise AnsibleError(f"Cannot write the result to {path}: {error.strerror}") from None
