@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What TLS in front of ZooKeeper costs in an outage: zookeeper_tls_cost.py [RUNS [CLIENTS]]. With arguments, it writes no page."""
+"""What TLS in front of ZooKeeper costs in an outage: tls_front_cost.py [RUNS [CLIENTS]]. With arguments, it writes no page."""
 
 from __future__ import annotations
 
