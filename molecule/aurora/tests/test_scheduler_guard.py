@@ -192,5 +192,6 @@ def test_a_scheduler_without_the_guard_warns_and_gives_members_no_more_rights(va
         pass_leadership()
     assert verdicts == {True: "AUTH_FAILED", False: "INVALID_REQUEST"}
 
-    assert "ithout the guard" not in play("site", **variables)
+    play("site", **variables)  # its plan gives the missing guard as the reason for a restart
+    assert "ithout the guard" not in play("status", **variables)
     assert request("three", "/logconfig")[0] == 403
