@@ -21,7 +21,7 @@ def kill_scheduler(machine) -> None:
     assert machine.check_output(f"/usr/bin/python3 -BES {WITHDRAW}") == "", "a living scheduler lost its znodes"
     invocation = machine.check_output("systemctl show --property=InvocationID --value aurora-scheduler")
     machine.check_output("systemctl kill --kill-who=main --signal=KILL aurora-scheduler")
-    journal = f"journalctl _SYSTEMD_INVOCATION_ID={invocation} --identifier=python3"
+    journal = f"journalctl _SYSTEMD_INVOCATION_ID={invocation}"
     wait_for("the deletion", lambda: "has left the leader election" in machine.check_output(journal), 60)
 
 
