@@ -20,7 +20,7 @@ WITHDRAW = "/usr/bin/python3 -BES /usr/local/lib/cluster-master/withdraw.py ende
 
 def read_journal(name: str, since: float) -> str:
     return THREE.machine(name).check_output(
-        f"journalctl --unit=mesos-master --identifier=python3 --output=cat --since=@{since:.0f}"
+        f"journalctl --unit=mesos-master --identifier=setpriv --output=cat --since=@{since:.0f}"
     )
 
 
