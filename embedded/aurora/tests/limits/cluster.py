@@ -101,7 +101,7 @@ def machine():
     machine = Machine(base, Path("/"))
     machine.start_zookeeper()
     machine.start_master()
-    machine.start_agent(more=["--isolation=posix/cpu,posix/mem"])
+    machine.start_agent(more=["--isolation=posix/cpu,posix/mem", "--executor_registration_timeout=3mins"])
     machine.write_clusters()
     url = machine.start_scheduler("scheduler", "127.0.0.11", zk_session_timeout="30secs")
     until("the scheduler leads", lambda: get(f"{url}/leaderhealth")[0] == 200, 200)
