@@ -52,6 +52,7 @@ def list_tasks(said, host):
     return [title for title, results in tasks if re.search(rf"^(ok|changed): \[{host}\]", results, re.MULTILINE)]
 
 
+@pytest.mark.beyond_core
 def test_playbooks_on_empty_machines(full):
     """Two deployments take too long for CI, so `site` runs the agents' plays in check mode. It begins with the plays of `plan`."""
     counts = []

@@ -5,7 +5,7 @@ A computer without them skips such tests. It does not with `-m system`, so that 
 
 The marker `plays` is set here too: a test of tests/unit takes too long for `make test`, so `make plays` runs it.
 
-The option `--core` leaves out the tests with the marker `beyond_core` or `operation`. Unlike `-m`, it adds to a stage's own selection.
+The option `--core` leaves out the tests with the marker `beyond_core` or `operation`, and all but the main file of each cloud's module. Unlike `-m`, it adds to a stage's own selection.
 """
 
 from __future__ import annotations
@@ -70,6 +70,9 @@ def is_long(item: pytest.Item) -> bool:
 
 
 def is_in_core(item: pytest.Item) -> bool:
+    is_main_file = item.path.name == f"test_{item.path.parent.name}.py"
+    if not is_main_file and any(is_below(item, directory) for directory in CLOUDS):
+        return False
     return not (item.get_closest_marker("beyond_core") or item.get_closest_marker("operation"))
 
 

@@ -73,6 +73,7 @@ def test_root_of_a_plain_container_sees_hello_world():
     assert "runs no Ansible role" in said
 
 
+@pytest.mark.beyond_core
 def test_a_user_keeps_an_own_job_although_ports_are_busy(place):
     with start_as_user(place, "(setsid sleep 9999 &); echo port {{thermos.ports[http]}}; sleep 9999", "--keep") as demo:
         try:
@@ -97,6 +98,7 @@ def test_a_user_keeps_an_own_job_although_ports_are_busy(place):
     assert demo.returncode == 0
 
 
+@pytest.mark.beyond_core
 def test_a_job_that_fails_fails_the_demo_with_its_own_words(place):
     with start_as_user(place, "echo no $((6 * 7)) >&2; exit 3") as demo:
         said = demo.stdout.read()

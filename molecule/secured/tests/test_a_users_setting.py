@@ -10,6 +10,7 @@ import time
 import urllib.request
 from importlib.metadata import version
 
+import pytest
 from conftest import CLUSTER, NAMES, ONE, USER, agents, await_agents
 
 ENSEMBLES = {"zookeeper": "zookeeper", "mesos_master": "mesos-master", "aurora_scheduler": "aurora-scheduler"}
@@ -52,6 +53,7 @@ def test_the_job_answers_at_the_readmes_route():
     assert open_route().startswith("Hello Web from ")
 
 
+@pytest.mark.beyond_core
 def test_three_of_each_restart_under_running_jobs():
     tasks, starts, known = list_tasks(), list_starts(), agents()
     assert [*tasks.values()] == ["RUNNING"] * 3

@@ -33,7 +33,11 @@ def cluster(tmp_path_factory):
 
 
 @pytest.mark.parametrize(
-    "words", ["stopped:mesos_master:follower killed:mesos_master:leader", "paused:zookeeper:follower"]
+    "words",
+    [
+        "stopped:mesos_master:follower killed:mesos_master:leader",
+        pytest.param("paused:zookeeper:follower", marks=pytest.mark.beyond_core),
+    ],
 )
 def test_status_names_the_fault_and_the_cluster_heals(cluster, words):
     require(lambda: find_problem(cluster), "before the round")

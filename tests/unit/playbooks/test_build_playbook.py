@@ -11,7 +11,7 @@ import pytest
 from ansible_collections.aurora.cluster.plugins.plugin_utils._packages import archives
 from run_ansible import run_ansible
 
-pytestmark = pytest.mark.ansible
+pytestmark = [pytest.mark.ansible, pytest.mark.beyond_core]
 
 ROOT = Path(__file__).parents[3]
 PACK = "mkdir -p dist top/bin && touch top/bin/{program} && tar -cf dist/aurora-{version}.tar top"

@@ -59,6 +59,7 @@ def play(tmp_path):
 
 
 @pytest.mark.system  # the build machine needs root
+@pytest.mark.beyond_core
 def test_the_first_machine_of_devtools_builds_once(play, tmp_path):
     packages, downloads = tmp_path / "packages", Path("/var/cache/aurora-cluster/downloads")
     downloads.mkdir(parents=True, exist_ok=True)

@@ -106,6 +106,7 @@ def cloud(tmp_path, environment):
 
 
 @pytest.mark.slow
+@pytest.mark.beyond_core
 @pytest.mark.parametrize("begun", [1, 6])
 @pytest.mark.parametrize("returns", [True, False])
 def test_the_cloud_is_killed_while_it_deploys(cloud, environment, begun, returns):
@@ -135,6 +136,7 @@ def test_the_cloud_is_killed_while_it_deploys(cloud, environment, begun, returns
 
 
 @pytest.mark.slow
+@pytest.mark.beyond_core
 @pytest.mark.parametrize("begun", [1, 4, 6])
 def test_the_module_is_killed_while_it_deploys(environment, begun):
     with Double(seconds={"deployVirtualMachine": 1}) as double:
