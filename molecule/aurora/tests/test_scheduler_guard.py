@@ -192,6 +192,9 @@ def test_a_scheduler_without_the_guard_warns_and_gives_members_no_more_rights(va
         pass_leadership()
     assert verdicts == {True: "AUTH_FAILED", False: "INVALID_REQUEST"}
 
-    play("site", **variables)  # its plan gives the missing guard as the reason for a restart
+    said = play("site", **variables)
+    assert "ithout the guard" not in said.partition("TASK [Show the plan]")[2]  # before, it is the reason for a restart
+    assert "TASK [Show the plan]" in said
+    assert "Without the guard" not in said  # of each warning
     assert "ithout the guard" not in play("status", **variables)
     assert request("three", "/logconfig")[0] == 403
