@@ -38,7 +38,8 @@ def look(operator: Operator) -> Seen:
     files = [file for file in operator.secrets.glob("*") if file.is_file()]
     seen["secrets"] = {file.name: hashlib.sha256(file.read_bytes()).hexdigest() for file in files}
     if ".inventory" in seen["secrets"]:  # 3.0.0 adds the cluster's name, as a second line
-        seen["secrets"][".inventory"] = (operator.secrets / ".inventory").read_text(encoding="utf-8").splitlines()[0]
+        record = (operator.secrets / ".inventory").read_text(encoding="utf-8")
+        seen["secrets"][".inventory"] = record.strip().removesuffix("\nexample")
     return seen
 
 
