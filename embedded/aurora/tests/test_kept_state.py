@@ -5,6 +5,7 @@ state_1.0.0.json has the znodes and a backup that release 1.0.0 wrote: a job wit
 """
 
 import json
+import time
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -77,6 +78,21 @@ def test_backup_is_restored_whole(busy, zk, lead, restore, tmp_path):  # noqa: F
     zk.delete(ROOT, recursive=True)
     restore(tmp_path / name)
     assert lead().store.tables == busy.store.tables
+
+
+@pytest.mark.parametrize("cause", ["due", "waiting"])
+def test_a_restored_backup_repeats_no_cron_run(busy, lead, restore, zk, tmp_path, cause):  # noqa: F811
+    call(busy, "scheduleCronJob", description={**make_cron(policy="CANCEL_NEW"), "cronSchedule": "* * * * *"})
+    path = tmp_path / busy.store.backup(tmp_path, 1)
+    backup = json.loads(path.read_text())
+    run = backup["runs"]["www-data/prod/night"]
+    run |= {"due": run["due"] - 60} if cause == "due" else {"waiting": backup["crons"]["www-data/prod/night"]}
+    path.write_text(json.dumps(backup))
+    zk.delete(ROOT, recursive=True)
+    restored_at = time.time()
+    restore(path)
+    crons = lead().crons
+    assert (crons.waiting, crons.due["www-data/prod/night"] > restored_at) == ({}, True)
 
 
 def test_backup_is_imported_once_and_gives_no_role_a_new_limit(busy, server, tmp_path):

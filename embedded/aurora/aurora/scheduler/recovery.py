@@ -45,6 +45,7 @@ def restore(options):
         saved = read(options.backup)
     except (OSError, Refused, *MALFORMED) as error:
         raise Refused(f"cannot use -backup={options.backup}: {error}") from None
+    saved["runs"] = {}  # a cron run that was due or waiting may have run since the backup
     hosts = options.zk_endpoints + (options.zk_chroot_path or "")
     zk, root = zookeeper.connect(hosts, options.zk_digest_credentials, wait=10), options.native_log_zk_group_path
     if leader := zookeeper.first(zk, root, "leader_"):
