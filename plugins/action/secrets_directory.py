@@ -35,15 +35,17 @@ def read_files(store: StoredSecrets) -> dict[str, bytes | None]:
 
 
 def describe_files(store: StoredSecrets, names: list[str], check_mode: bool) -> list[str]:
+    """The advice is for the whole directory, because an interrupted run may have written other files."""
     if not names:
         return [f"{store.directory} needs no change."]
     paths = [f"  {store.path(name)}" for name in names]
     if check_mode:
         return ["These files would change:", *paths]
     if store.find_vault_password():
-        return ["Commit these files:", *paths]
+        return [f"Commit all of {store.directory}. This run has changed:", *paths]
     return [
-        f"Keep a copy of these files. Git ignores them, because they are not encrypted; see {vault.SETTING}:",
+        f"Keep a copy of {store.directory}. Git ignores its files, because they are not encrypted; see {vault.SETTING}.",
+        "This run has changed:",
         *paths,
     ]
 
