@@ -48,9 +48,11 @@ class Agent(BaseHTTPRequestHandler):
 class AgentServer(ThreadingHTTPServer):
     daemon_threads = True
 
-    def __init__(self, task=None, first=()):
-        """first: events that come before the task's."""
+    def __init__(self, task=None, first=(), context=None):
+        """first: events that come before the task's; context: for TLS."""
         super().__init__(("127.0.0.1", 0), Agent)
+        if context:
+            self.socket = context.wrap_socket(self.socket, server_side=True)
         self.task, self.first, self.launched = task, first, 0.0
         self.updates, self.lost, self.stream, self.over = [], (), None, threading.Event()
         self.recovering, self.lock = False, threading.Lock()

@@ -113,9 +113,7 @@ class Program:
         data = json.dumps({**member, "status": "ALIVE"}).encode()
         self.require_znode(self.zk.create(f"{options.serverset_path}/member_", data, ephemeral=True, sequence=True))
         while time.monotonic() - elected < options.max_leading_duration:
-            with scheduler.changing():
-                scheduler.tick()
-            time.sleep(0.5)
+            scheduler.tick_and_wait()
         self.leave("-max_leading_duration reached; giving up leadership")
 
     def master_finder(self):

@@ -133,6 +133,9 @@ class Updates:
         if update and update["status"] in GOING:
             raise Updating(f"Job {path_of(key)} is being updated; wait for update {update['id']} or abort it")
 
+    def is_rolling(self, key: Fields) -> bool:
+        return self.known.get(path_of(key), {}).get("status") in PAUSES
+
     def is_limited(self, key: Fields) -> bool:
         return key["role"] in self.store.tables["quotas"]
 
@@ -220,6 +223,7 @@ class Updates:
             self.store.delete(path, "updates")
         if status in ENDS:
             self.trim_history(update["job"])
+        self.scheduler.news.set()
 
     def change(self, verb, key, message=None, login=None):
         update = self.known.get(path_of(key), {"status": "unknown"})
