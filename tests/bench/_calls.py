@@ -5,10 +5,10 @@ from __future__ import annotations
 
 from pathlib import Path
 
-# Stands before ssh and sftp. With pipelining, a module is a call that starts nothing but Python.
+# Stands before ssh and sftp. With pipelining, a module is a call that starts nothing but Python. Only an older ansible-core adds the sleep.
 COUNTER = """#!/bin/sh
 case "$*" in
-  *"/usr/bin/python3 && sleep 0"*) echo module ;;
+  *"/usr/bin/python3 && sleep 0"* | *" /usr/bin/python3" | *" /usr/bin/python3'") echo module ;;
   *) echo other ;;
 esac >>{calls}
 exec {program} "$@"

@@ -62,9 +62,14 @@ def test_the_counter_tells_modules_from_other_calls(program: ModuleType, tmp_pat
     counter, calls = tmp_path / "ssh", tmp_path / "calls"
     counter.write_text(importlib.import_module("_calls").COUNTER.format(calls=calls, program="echo"))
     counter.chmod(0o755)
-    for command in ("/bin/sh -c '/usr/bin/python3 && sleep 0'", "/bin/sh -c 'dpkg-query python3\n && sleep 0'"):
+    modules = [
+        "/bin/sh -c '/usr/bin/python3 && sleep 0'",
+        "/bin/sh -c /usr/bin/python3",
+        "/bin/sh -c 'a=b /usr/bin/python3'",
+    ]
+    for command in (*modules, "/bin/sh -c 'dpkg-query python3\n && sleep 0'"):
         assert subprocess.check_output([counter, "one", command], text=True) == f"one {command}\n"
-    assert calls.read_text().split() == ["module", "other"]
+    assert calls.read_text().split() == ["module", "module", "module", "other"]
 
 
 def test_a_deployment_without_a_counted_module_call_fails(
