@@ -9,6 +9,10 @@ from pathlib import Path
 from typing import Any
 
 DIRECTORIES = {"zookeeper": "/var/lib/zookeeper", "aurora_scheduler": "/var/lib/aurora/scheduler/db"}
+# The backup has the sessions of its time, whose znodes would hold up both elections until the sessions expire.
+START = """(set -a; . /etc/default/{unit}-cluster
+    python3 -BES /usr/local/lib/{program} ended /dev/null ${{AURORA_FLAGS-}} >/dev/null
+    systemctl start {unit})"""
 SCRIPTS = (
     # A master that stops without ZooKeeper waits for it.
     "systemctl stop aurora-scheduler mesos-agent mesos-master",
@@ -21,13 +25,18 @@ SCRIPTS = (
     done
     systemctl start mesos-agent zookeeper
     until (exec 3<>/dev/tcp/$(hostname)/2181; echo srvr >&3; grep -q ^Mode <&3) 2>/dev/null; do sleep 0.1; done
-    systemctl start mesos-master aurora-scheduler""",
+    {START.format(unit="mesos-master", program="cluster-master/withdraw.py")} &
+    {START.format(unit="aurora-scheduler", program="cluster-scheduler/withdraw_scheduler.py")}
+    wait $!""",
 )
 
 
 def run_on_all(scenario: Any, script: str, given: bytes = b"") -> None:
+    # One login for all calls, as Ansible has.
+    shared = ["-oControlMaster=auto", "-oControlPersist=10", f"-oControlPath={scenario.state}/control/floor-%n"]
+
     def run(machine: str) -> None:
-        command = ["ssh", "-F", str(scenario.state / "ssh_config"), machine, f"set -e; {script}"]
+        command = ["ssh", "-F", str(scenario.state / "ssh_config"), *shared, machine, f"set -e; {script}"]
         subprocess.run(command, input=given, check=True, timeout=300)
 
     with ThreadPoolExecutor() as threads:
