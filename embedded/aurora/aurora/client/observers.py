@@ -7,6 +7,7 @@ import re
 import urllib.parse
 from typing import Any
 
+from ..common.log_files import RAW, decode_piece
 from .clusters import connect, describe_login, observer_url
 from .exit_codes import AUTH, BAD_CONFIG, NETWORK, Exit
 
@@ -40,6 +41,8 @@ class Observer:
             self.connection.request("GET", path, headers=self.headers)
             with self.connection.getresponse() as answer:
                 data = answer.read(LARGEST)
+                if answer.length and len(data) < LARGEST:  # read() with a limit does not notice this
+                    raise http.client.IncompleteRead(data, answer.length)
                 if not answer.isclosed():  # the unread rest would be taken for the next answer
                     self.close()
                 return answer, data
@@ -64,7 +67,10 @@ class Observer:
             raise self.fail(AUTH, f"requires a login: add 'machine {where} login NAME password PASSWORD' to ~/.netrc")
 
     def ask(self, *parts: object, **query: int | str) -> Any:
-        """Return the JSON at this path, or None if the observer has no such task or file."""
+        """Return the JSON at this path, or None if the observer has no such task or file.
+
+        With raw=1, an observer since 3.0.0 sends a piece of a file as plain bytes. The result is the same.
+        """
         path = "".join(f"/{urllib.parse.quote(str(part), safe='')}" for part in parts)
         path += f"?{urllib.parse.urlencode(query)}" if query else ""
         answer, data = self.send(path)
@@ -84,8 +90,8 @@ class Observer:
         if answer.status == 404:
             return None
         try:
-            if answer.status == 200 and isinstance(found := json.loads(data), dict):
-                return found
+            if answer.status == 200 and isinstance(found := json.loads(answer.headers.get(RAW, data)), dict):
+                return found | decode_piece(data) if RAW in answer.headers else found
         except ValueError:
             pass
         raise self.fail(NETWORK, f"returned HTTP {answer.status} {data[:100].decode(errors='replace').strip()!r}")

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The output of one process of a task, read in pieces: each run in turn, and the rotated files of a run from old to new."""
 
+import codecs
 import itertools
 import re
 from collections.abc import Callable, Iterator
@@ -10,8 +11,18 @@ from .sandbox_files import DROPPED
 
 Piece = dict[str, Any]
 PIECE, BACKWARDS = 256 * 1024, 64 * 1024  # bytes of one request
+LARGE_PIECE = 1024 * 1024  # the most that an observer sends as plain bytes
+RAW = "Aurora-Piece"  # the header of such an answer, with the other keys of a piece as JSON
 MOST_FILES = 1000  # of one run
 LOST_OUTPUT = "a part of {} is missing, because the agent could not write it. Its disk may have been full"
+
+
+def decode_piece(data: bytes, errors: str = "replace") -> Piece:
+    """Return the text and its length in bytes. It breaks off before a letter that is there in part only."""
+    text, length = codecs.utf_8_decode(data, errors, False)
+    if not length:  # it will not become more
+        text, length = codecs.utf_8_decode(data, errors, True)
+    return {"length": length, "data": text}
 
 
 def is_same_file(before: Piece, now: Piece | None) -> bool:
@@ -31,6 +42,7 @@ class Log:
         self.file: Piece | None = None  # the last answer about the file at the position
         self.skip = 0  # line ends between the position and the first line to show
         self.told_of_drop = False
+        self.piece_size = PIECE
 
     def tell_of_drop(self, run: int) -> None:
         """Say once that the beginning of the output is missing, if the executor has dropped it."""
@@ -111,7 +123,7 @@ class Log:
         if not self.file:
             self.find_file()
         while self.file:
-            piece = self.fetch(self.run, self.number, self.offset, PIECE)
+            piece = self.fetch(self.run, self.number, self.offset, self.piece_size)
             if not piece or not is_same_file(self.file, piece):
                 self.find_file()
                 continue

@@ -3,16 +3,15 @@
 
 from __future__ import annotations
 
-import codecs
 import contextlib
 import errno
 import os
 import re
 import stat
 from pathlib import Path
-from typing import Any, BinaryIO
+from typing import BinaryIO
 
-from ..common.log_files import MOST_FILES
+from ..common.log_files import MOST_FILES, Piece, decode_piece
 from ..common.sandbox_files import open_below
 
 LIMIT = 256 * 1024  # bytes that one answer has
@@ -63,20 +62,22 @@ def tail(handle: int) -> tuple[bytes, int]:
     return (data.partition(b"\n")[2] or data) if size > LIMIT else data, size
 
 
-def chunk(handle: int, offset: int, length: int, exact: bool = False) -> dict[str, Any]:
-    """Return a part of a file as text, which breaks off before a letter that is there in part only. An offset of -1 asks
-    only for the size. exact: a byte that is not UTF-8 becomes a lone surrogate, from which the client restores it."""
+def read_piece(handle: int, offset: int, length: int) -> tuple[bytes, Piece]:
+    """Return a part of a file, and the keys by which a client that follows a log finds the file again after a rotation."""
     with open(handle, "rb") as file:
-        if offset < 0:
-            return {"offset": file.seek(0, os.SEEK_END), "length": 0}
         file.seek(offset)
-        data = file.read(max(0, min(length, LIMIT)))
-        decoder = codecs.getincrementaldecoder("utf-8")("surrogateescape" if exact else "replace")
-        text = decoder.decode(data)
-        rest = len(decoder.getstate()[0])
-        if rest == len(data):  # it will not become more
-            text, rest = decoder.decode(b"", final=True), 0
-        # By these a client that follows a log finds the file again after a rotation.
+        data = file.read(length)
         info, head = os.fstat(handle), os.pread(handle, HEAD, 0).hex()
-        identity = {"size": info.st_size, "inode": info.st_ino, "head": head}
-        return {"offset": offset, "length": len(data) - rest, "data": text, **identity}
+    return data, {"offset": offset, "size": info.st_size, "inode": info.st_ino, "head": head}
+
+
+def chunk(handle: int, offset: int, length: int, exact: bool = False) -> Piece:
+    """Return a part of a file as text. An offset of -1 asks only for the size.
+
+    exact: a byte that is not UTF-8 becomes a lone surrogate, from which the client restores it.
+    """
+    if offset < 0:
+        with open(handle, "rb") as file:
+            return {"offset": file.seek(0, os.SEEK_END), "length": 0}
+    data, place = read_piece(handle, offset, max(0, min(length, LIMIT)))
+    return place | decode_piece(data, "surrogateescape" if exact else "replace")

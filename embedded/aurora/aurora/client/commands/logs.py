@@ -13,7 +13,7 @@ import time
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from ...common.log_files import LOST_OUTPUT, Log
+from ...common.log_files import LARGE_PIECE, LOST_OUTPUT, PIECE, Log
 from ...common.reasons import summarize_reason
 from ...common.states import TERMINAL
 from ..exit_codes import AUTH, BAD_CONFIG, BAD_PARAMETER, FAILED, Exit, tell
@@ -81,6 +81,7 @@ class Reader:
         self.job, self.task, self.tail = job, task, tail
         self.logs: dict[str, tuple[Log, Lines]] = {}
         self.said: set[str] = set()
+        self.is_alone = not job.several  # otherwise many readers hold a piece each
 
     @functools.cached_property
     def observer(self) -> Observer:
@@ -112,7 +113,7 @@ class Reader:
             parts = [str(instance_of(self.task))] * self.job.several + [name] * several
             return make_safe(f"[{' '.join(parts)}] ") if parts else ""
 
-        ask = functools.partial(self.observer.ask, "filedata", id_of(self.task), ".logs", name)
+        ask = functools.partial(self.observer.ask, "filedata", id_of(self.task), ".logs", name, raw=1)
         log = Log(ask, self.job.stream, lambda text: self.note(f"process {name}: {text}"))
         if self.tail is not None:
             log.seek_tail(last_run, self.tail)
@@ -127,6 +128,7 @@ class Reader:
                 self.logs[name] = self.open_log(name, run["process_run"], len(processes) > 1)
             (log, lines), ended, idle = self.logs[name], last or run["state"] != "RUNNING", True
             for text in log.read(run["process_run"], ended):
+                log.piece_size = LARGE_PIECE if self.is_alone else PIECE
                 idle = idle and not text
                 yield lines.end() if text is None else lines.add(text)
             if ended:
@@ -311,7 +313,8 @@ class Job:
             requests = (pool.submit(reader.read_ahead) for reader in readers)
             begun = collections.deque(itertools.islice(requests, CONNECTIONS))
             for reader in readers:
-                for item in begun.popleft().result():
+                items, reader.is_alone = begun.popleft().result(), True
+                for item in items:
                     if isinstance(item, Exit):
                         self.fail(instance_of(reader.task), item)
                     else:

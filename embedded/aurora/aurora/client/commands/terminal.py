@@ -7,13 +7,21 @@ from collections.abc import Callable
 LONGEST_LINE = 64 * 1024  # characters that wait for their line end
 COLOUR = re.compile(r"\x1b\[[\d;:]*m")
 CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069\ud800-\udfff]")
+PLAIN = b"\t\n" + bytes(range(0x20, 0x7F))
+
+
+def has_control(text: str) -> bool:
+    """Plain ASCII is removed first, which is several times quicker than to search it."""
+    rest = text.encode(errors="surrogatepass").translate(None, PLAIN)
+    return bool(CONTROL.search(rest.decode(errors="surrogatepass")))
 
 
 def make_safe(text: str) -> str:
     """Drop colours, and spell out other control characters. Also in a pipe, which often ends on a terminal."""
-    if not CONTROL.search(text):
+    if not has_control(text):
         return text
-    return CONTROL.sub(lambda found: ascii(found[0])[1:-1], COLOUR.sub("", text).replace("\r\n", "\n"))
+    text = COLOUR.sub("", text).replace("\r\n", "\n")
+    return CONTROL.sub(lambda found: ascii(found[0])[1:-1], text) if has_control(text) else text
 
 
 class Lines:
