@@ -218,12 +218,15 @@ from typing import NoReturn
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 from ansible_collections.aurora.cluster.plugins.module_utils._jobs import starts
+from ansible_collections.aurora.cluster.plugins.module_utils._jobs.described import describe, latest, summary
 from ansible_collections.aurora.cluster.plugins.module_utils._netrc import use_root_home
 from ansible_collections.aurora.cluster.plugins.module_utils._packing import CONTENT_FILE, extract_archives
 
 NETWORK = 7  # the client's code for a scheduler that cannot be found
 BAD_ENDS = (4, 20)  # its codes for an update that has ended without success
 LATE = 124  # of timeout(1)
+LEAN = "--without-executor-data"  # of `job status`, since 3.0.0
+BAD_OPTION = (2, 6)  # the codes of Apache's client and of ours
 # No exit code and no JSON reports these three things.
 INSTANCES = re.compile(r"^\s*(add|remove|update|not change) instances:", re.MULTILINE)  # both clients' `job diff`
 STOPPED = "Restart failures threshold reached"  # Apache's client says this, and then exits with 0
@@ -233,31 +236,6 @@ CHANGING = {("job", "create"), ("job", "killall"), ("job", "restart"), ("update"
 LONGEST_PAUSE = 5  # seconds by which the client may notice the end of a watch late
 USUAL_WATCH = 30  # seconds of the client's default
 INTERNAL = ("began", "ended", "service", "watch")  # what is known of a task and not returned
-
-
-def describe(task: dict) -> dict:
-    """A task of `aurora job status --write-json` as the module returns it."""
-    assigned, events = task["assignedTask"], task.get("taskEvents") or [{}]
-    last = max(events, key=lambda event: event.get("timestamp", 0))
-    shown = {"id": assigned["taskId"], "instance": assigned["instanceId"], "status": task["status"]}
-    shown.update(host=assigned.get("slaveHost") or "", ports=assigned.get("assignedPorts") or {})
-    message = task.get("pendingReason") or last.get("message") or ""
-    shown.update(message=message, service=assigned["task"]["isService"], watch=task.get("leastWatchSecs", 0))
-    return {**shown, "began": min(event.get("timestamp", 0) for event in events), "ended": last.get("timestamp", 0)}
-
-
-def latest(tasks: list[dict]) -> list[dict]:
-    """The youngest described task of each instance."""
-    found = {task["instance"]: task for task in sorted(tasks, key=lambda task: task["ended"])}
-    return [found[instance] for instance in sorted(found)]
-
-
-def summary(tasks: list[dict]) -> str:
-    lines = []
-    for task in tasks:
-        reason = task["message"].strip().partition("\n")[0]  # Mesos appends pages of counters
-        lines.append("instance {instance} is {status}".format(**task) + (f" ({reason})" if reason else ""))
-    return "; ".join(lines) or "no tasks found"
 
 
 class Job:
@@ -272,6 +250,8 @@ class Job:
         self.must_finish = module.params["wait_until"] == "finished"
         self.updating = False  # whether an update is waited for
         self.complaint = ""  # the standard error of the client's last command
+        self.lean = True  # whether the client may know the option LEAN
+        self.found: list[dict] | None = None  # the last look at the tasks, until the module changes or waits for them
 
     def aurora(self, *arguments: str, accept: tuple = (0,)) -> tuple[int, str]:
         """The client's code and output. It is ended when the module's time is over."""
@@ -279,7 +259,8 @@ class Job:
         code, out, err = LATE, "", ""
         if left > 0:
             code, out, err = self.module.run_command([self.timeout, f"{left:.1f}", self.client, *arguments])
-            self.changed |= arguments[:2] in CHANGING and code in (0, LATE)
+            if arguments[:2] in CHANGING:
+                self.changed, self.found = self.changed or code in (0, LATE), None
         self.complaint = err.strip()
         for warning in re.findall(r"(?m)^WARNING: (.*)", err):
             self.module.warn(f"{self.key}: {warning}")
@@ -289,6 +270,9 @@ class Job:
             known = f"the job did not {'finish' if self.must_finish else 'start running'} {late}: {self.waits_for}"
             undo = f". The update goes on. To undo it, run `aurora update rollback {self.key}`" if self.updating else ""
             self.fail(known if self.waits_for else f"{command} did not finish {late}{undo}")
+        if code in BAD_OPTION and LEAN in arguments and LEAN in err:
+            self.lean = False
+            return self.aurora(*(word for word in arguments if word != LEAN), accept=accept)
         if code not in accept:
             if self.module.params["content"] and "UnpackError" in err:
                 err += "Unpack sees only the controller's directories and hidden files in the options directories and hidden"
@@ -309,11 +293,13 @@ class Job:
 
     def fetch(self) -> list[dict]:
         """All tasks, as the client prints them."""
-        accept = (0, NETWORK) if self.module.check_mode else (0,)
-        code, out = self.aurora("job", "status", "--write-json", self.key, accept=accept)
-        jobs = json.loads(out) if code == 0 else {}
-        jobs = jobs if isinstance(jobs, list) else []  # {"error": "No matching jobs found"}
-        return [task for job in jobs for task in job["active"] + job["inactive"]]
+        if self.found is None:
+            accept, options = (0, NETWORK) if self.module.check_mode else (0,), [LEAN] if self.lean else []
+            code, out = self.aurora("job", "status", "--write-json", self.key, *options, accept=accept)
+            jobs = json.loads(out) if code == 0 else {}
+            jobs = jobs if isinstance(jobs, list) else []  # {"error": "No matching jobs found"}
+            self.found = [task for job in jobs for task in job["active"] + job["inactive"]]
+        return self.found
 
     def split(self, found: list[dict]) -> tuple[list[dict], list[dict]]:
         """(active tasks, the last of the ended ones of each instance), without those of earlier launches."""
@@ -395,6 +381,7 @@ class Job:
             crashed = [task for task in ended if task["instance"] in starting and task["status"] == "FAILED"]
             self.waits_for = summary(active) + (f". The task before: {summary(crashed)}" if crashed else "")
             time.sleep(1)
+            self.found = None
             found = self.fetch()
 
 

@@ -4,6 +4,7 @@
 import argparse
 import json
 import os
+import pkgutil
 import shlex
 import socket
 import subprocess
@@ -172,3 +173,11 @@ print([line for line in seen if any(word in line for word in ("schema", "pystach
 """
     done = subprocess.run([sys.executable, "-c", script], cwd=SOURCE, capture_output=True, text=True, check=True)
     assert done.stdout.endswith("\n[]\n")
+
+
+def test_each_command_has_its_function_and_a_start_loads_no_other(aurora):
+    for name in aurora.commands.COMMANDS.values():
+        assert callable(pkgutil.resolve_name(f"aurora.client.commands.{name}"))
+    script = "import sys, aurora.client.commands.main, aurora.client.commands.status; print(*sys.modules)"
+    loaded = subprocess.check_output([sys.executable, "-c", script], cwd=SOURCE, text=True).split()
+    assert not {"webbrowser", "aurora.client.commands.logs", "aurora.client.commands.updates"} & {*loaded}

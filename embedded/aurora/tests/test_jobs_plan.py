@@ -47,6 +47,8 @@ class Upstream:
             result = {"quota": {"resources": quota}, "prodSharedConsumption": used}
         elif name == "setQuota":
             self.quotas.append(given["quota"]["resources"])
+        elif name == "getRoleSummary":
+            result = {"summaries": [{"role": "www-data", "cronJobCount": len(self.crons)}]}
         elif name == "getJobs":
             result = {"configs": [*self.crons.values()]}
         elif name == "scheduleCronJob":

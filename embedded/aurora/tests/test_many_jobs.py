@@ -326,7 +326,8 @@ def real(run, monkeypatch):  # noqa: F811
     """A scheduler with cron jobs and quotas, which answers as the test says."""
     from aurora.client import client
 
-    found = Double({**RESULTS, "getTasksStatus": "scheduleStatusResult", "populateJobConfig": "populateJobResult"})
+    found = Double({**RESULTS, "getRoleSummary": "roleSummaryResult"})
+    found.answers["getRoleSummary"] = {"summaries": [{"role": "www-data", "cronJobCount": 1}]}
     found.answers["populateJobConfig"] = lambda description: {"taskConfig": description["taskConfig"]}
     monkeypatch.setattr(client.Api, "send", lambda _api, name, body: found.send(name, body))
     return found

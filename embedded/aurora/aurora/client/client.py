@@ -69,6 +69,10 @@ class Api:
 
     content = staticmethod(content)
 
+    def fetch_groups(self, job: dict[str, str]) -> list[dict[str, Any]]:
+        """Return each definition of a job's active tasks once. The embedded scheduler leaves out those being killed."""
+        return self.call("getConfigSummary", job=job).get("summary", {}).get("groups", [])
+
     def accept(self, response: dict[str, Any], refused: int = API_ERROR) -> dict[str, Any]:
         if is_ok(response):
             if said := words(response):  # such as "No tasks to kill."

@@ -5,7 +5,7 @@ from typing import Any
 
 from ...common.hidden import has_marker
 from ...common.states import KEY, TERMINAL
-from ..deploy import runs
+from ..deploy import definitions, runs
 from ..exit_codes import FAILED, Exit, tell
 from ..job_files import describe, same
 from . import records
@@ -65,7 +65,7 @@ def warn_about_version(command: Command, name: str, tasks: list[Task], awaited: 
 def check_awaited(command: Command, job: Job) -> None:
     for path in describe.list_after(job):
         name, key = f"{command.cluster}/{path}", dict(zip(KEY, path.split("/"), strict=True))
-        known = command.tasks(key, "getTasksStatus")
+        known = command.tasks(key)
         if any(map(is_service, tasks := runs.list_last_run(known))):
             continue
         awaited = load_job(command, name)
@@ -81,4 +81,4 @@ def check_awaited(command: Command, job: Job) -> None:
         refuse_unfinished(command, job, name, tasks)
         if not (is_cron or command.options.allow_missing_results):
             refuse_missing(name, tasks, awaited)
-        warn_about_version(command, name, tasks, awaited)
+        warn_about_version(command, name, definitions.add_data(command.api, tasks[:1], []), awaited)

@@ -6,7 +6,6 @@ import fnmatch
 import functools
 import re
 import time
-import webbrowser
 from collections.abc import Callable
 from typing import Any
 
@@ -17,7 +16,6 @@ from ...protocol.structures import ENUMERATIONS
 from ..client import Api
 from ..clusters import clusters
 from ..exit_codes import API_ERROR, BAD_CONFIG, BAD_PARAMETER, FAILED, TIMEOUT, Exit, tell
-from ..job_files import hooks
 from .terminal import make_safe
 
 Task = dict[str, Any]
@@ -34,8 +32,19 @@ def spans(instances: Any) -> str:
     return ", ".join(f"[{a}-{b}]" if b > a else f"[{a}]" for a, b in zip(first, last, strict=True))
 
 
+def members(group: dict[str, Any]) -> list[int]:
+    """Return the instances of a ConfigGroup."""
+    return [i for part in group["instances"] for i in range(part["first"], part["last"] + 1)]
+
+
 def moment(milliseconds: int) -> str:
     return time.strftime("%FT%T", time.gmtime(milliseconds / 1000))
+
+
+def open_page(page: str) -> None:
+    import webbrowser  # here, because few commands need it
+
+    webbrowser.open_new_tab(page)
 
 
 def parse(text: str, instances: bool = True) -> tuple[str, dict[str, str], list[int] | None]:
@@ -112,7 +121,7 @@ class Command:
 
     def open(self, page: str) -> None:
         if getattr(self.options, "open_browser", False):
-            webbrowser.open_new_tab(page)
+            open_page(page)
 
     # --- its file ----------------------------------------------------------------------------------------------------
 
@@ -174,6 +183,8 @@ class Command:
             raise Exit(
                 BAD_PARAMETER, f"Nothing has been changed: --skip-hooks cannot skip a job file's hooks. {remedy}"
             )
+        from ..job_files import hooks  # here, because few jobs have hooks
+
         key = hooks.JobKey(self.cluster, *self.job.values())
         config = hooks.Config(loaded, key, lambda: self.configuration(loaded))
         known = {

@@ -6,8 +6,8 @@ from typing import Any, NoReturn
 
 from ..exit_codes import BAD_PARAMETER, FAILED, Exit, tell
 from . import updates
-from .command import Command, Task, created, instance_of, moment, spans
-from .updates import Update, lines, members
+from .command import Command, Task, created, instance_of, members, moment, spans
+from .updates import Update, lines
 
 Config = dict[str, Any]
 Instances = dict[int, Config]

@@ -3,7 +3,6 @@
 
 import functools
 import json
-import webbrowser
 from typing import Any
 
 from ...common.states import KEY
@@ -11,7 +10,7 @@ from ..clusters import clusters
 from ..exit_codes import BAD_PARAMETER, FAILED, TIMEOUT, Exit, tell, wait
 from ..job_files.packed_text import show_files
 from . import stored
-from .command import ACTIVE, Command, Task, is_service, spans
+from .command import ACTIVE, Command, Task, is_service, open_page, spans
 from .launches import Launch
 
 KILL_LIMIT = 254  # seconds for a batch, as in upstream's client
@@ -76,7 +75,7 @@ def list_(command: Command) -> None:
 
 def open_(command: Command) -> None:
     print(page := command.api.page(*command.parts))
-    webbrowser.open_new_tab(page)
+    open_page(page)
 
 
 def inspect(command: Command) -> None:

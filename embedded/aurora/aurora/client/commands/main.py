@@ -9,55 +9,59 @@ from collections.abc import Callable
 from typing import Any
 
 from ... import VERSION
-from . import cron, first_client, jobs, logs, quota, restarts, reverts, runs, status, tasks, top, updates, uptime
+from . import first_client, uptime
 from .command import Command
 from .program import Commands, run, selection
 
-
-def config_list(command: Command) -> None:
-    print(f"jobs=[{', '.join(command.config('names'))}]")
-
-
-COMMANDS: dict[str, Callable[[Command], None]] = {
-    "config list": config_list,
-    "cron deschedule": cron.deschedule,
-    "cron schedule": cron.schedule,
-    "cron show": cron.show,
-    "cron start": cron.start,
-    "job add": jobs.add,
-    "job create": jobs.create,
-    "job diff": updates.diff,
-    "job inspect": jobs.inspect,
-    "job kill": jobs.kill,
-    "job killall": jobs.killall,
-    "job list": jobs.list_,
-    "job open": jobs.open_,
-    "job restart": restarts.restart,
-    "job revert": reverts.revert,
-    "job run": runs.run,
-    "job status": status.status,
-    "quota get": quota.get,
-    "sla get-job-uptime": uptime.job_uptime,
-    "sla get-task-up-count": uptime.task_up_count,
-    "task logs": logs.logs,
-    "task run": tasks.run,
-    "task scp": tasks.scp,
-    "task ssh": tasks.ssh,
-    "task top": top.top,
-    "update abort": updates.abort,
-    "update info": updates.info,
-    "update list": updates.list_,
-    "update pause": updates.pause,
-    "update resume": updates.resume,
-    "update rollback": updates.rollback,
-    "update start": updates.start,
-    "update wait": updates.wait,
-    "version": lambda _command: print(VERSION),
+# By name, so that a start loads only the module of its command.
+COMMANDS = {
+    "config list": "main:list_config",
+    "cron deschedule": "cron:deschedule",
+    "cron schedule": "cron:schedule",
+    "cron show": "cron:show",
+    "cron start": "cron:start",
+    "job add": "jobs:add",
+    "job create": "jobs:create",
+    "job diff": "updates:diff",
+    "job inspect": "jobs:inspect",
+    "job kill": "jobs:kill",
+    "job killall": "jobs:killall",
+    "job list": "jobs:list_",
+    "job open": "jobs:open_",
+    "job restart": "restarts:restart",
+    "job revert": "reverts:revert",
+    "job run": "runs:run",
+    "job status": "status:status",
+    "quota get": "quota:get",
+    "sla get-job-uptime": "uptime:job_uptime",
+    "sla get-task-up-count": "uptime:task_up_count",
+    "task logs": "logs:logs",
+    "task run": "tasks:run",
+    "task scp": "tasks:scp",
+    "task ssh": "tasks:ssh",
+    "task top": "top:top",
+    "update abort": "updates:abort",
+    "update info": "updates:info",
+    "update list": "updates:list_",
+    "update pause": "updates:pause",
+    "update resume": "updates:resume",
+    "update rollback": "updates:rollback",
+    "update start": "updates:start",
+    "update wait": "updates:wait",
+    "version": "main:print_version",
 }
 
 
+def list_config(command: Command) -> None:
+    print(f"jobs=[{', '.join(command.config('names'))}]")
+
+
+def print_version(_command: Command) -> None:
+    print(VERSION)
+
+
 def start(title: str, given: argparse.Namespace) -> None:
-    COMMANDS[title](Command(given))
+    pkgutil.resolve_name(f"{__package__}.{COMMANDS[title]}")(Command(given))
 
 
 def positive(text: str) -> int:

@@ -133,7 +133,9 @@ def make_parser(prog: str, commands: Commands) -> Parser:
 
 def run(prog: str, commands: Commands, read: Callable[[list[str]], list[str]] = list) -> None:
     """The program. read translates a legacy command line."""
-    parser, words = make_parser(prog, commands), sys.argv[1:]
+    words = sys.argv[1:]
+    named = {title: command for title, command in commands.items() if title.split() == words[:2]}
+    parser = make_parser(prog, named or commands)  # to build the parsers of all commands takes a tenth of a start
     shell.answer_bash(parser, completion.list_values)
     only_prints, output = True, contextlib.ExitStack()  # as --help does
     try:

@@ -10,9 +10,8 @@ from ...common.states import TERMINAL, WAITING
 from ..exit_codes import BAD_PARAMETER, FAILED, Exit, tell
 from ..watch_time import RESTART_WATCH, find_least_watch, note_short_watch
 from . import failures, stored
-from .command import Command, Task, group_by_instance, has_been, id_of, instance_of, is_service, spans
+from .command import Command, Task, group_by_instance, has_been, id_of, instance_of, is_service, members, spans
 from .jobs import json_of
-from .updates import members
 
 
 def is_complete(task: Task) -> bool:
@@ -101,7 +100,7 @@ class Restart:
 
 def choose_watch(command: Command, instances: list[int]) -> int:
     """Return the seconds to watch. A watch of 0 seconds is the user's choice to watch nothing."""
-    groups = command.api.call("getConfigSummary", job=command.job).get("summary", {}).get("groups", [])
+    groups = command.api.fetch_groups(command.job)
     jobs = [json_of(group["config"]) for group in groups if {*members(group)} & {*instances}]
     slowest: Any = max(jobs, key=find_least_watch, default={})
     watch: int | None = command.options.watch_secs

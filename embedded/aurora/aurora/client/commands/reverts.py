@@ -6,9 +6,9 @@ from typing import Any
 
 from ..exit_codes import BAD_PARAMETER, Exit
 from . import updates
-from .command import Command, spans
+from .command import Command, members, spans
 from .history import REMEDY, REVERT_ID, Config, History, Instances, describe_update, index_versions
-from .updates import lines, members
+from .updates import lines
 
 
 def group_changes(running: Instances, target: Instances) -> list[tuple[Config, list[int]]]:
@@ -37,8 +37,8 @@ def make_request(config: Config, instances: list[int], count: int, settings: dic
 
 
 def revert(command: Command) -> None:
-    summary = command.api.call("getConfigSummary", job=command.job).get("summary", {})
-    running = {instance: group["config"] for group in summary.get("groups", []) for instance in members(group)}
+    present = command.api.fetch_groups(command.job)
+    running = {instance: group["config"] for group in present for instance in members(group)}
     if not running:
         raise Exit(BAD_PARAMETER, f"{command.name} has no active tasks. {REMEDY}")
     history = History(command)

@@ -21,6 +21,7 @@ from .command import (
     instance_of,
     is_service,
     last_event,
+    members,
     moment,
 )
 from .health import add_health, describe_health
@@ -55,18 +56,25 @@ def fetch_shown(command: Command, key: dict[str, str]) -> list[Task]:
             failed = command.tasks(key, statuses=["FAILED"], instanceIds=[*{*map(instance_of, active)}])
             names = {*map(id_of, active)}  # one may have failed between the two requests
             return active + [task for task in failed if id_of(task) not in names]
-    return command.tasks(key, "getTasksStatus" if command.options.write_json else "getTasksWithoutConfigs")
+    with_data = command.options.write_json and not command.options.without_executor_data
+    return command.tasks(key, "getTasksStatus" if with_data else "getTasksWithoutConfigs")
 
 
-def status(command: Command) -> None:
+def check_options(command: Command, exact: bool) -> None:
     forms = [
         f"--{name.replace('_', '-')}" for name in ("brief", "history", "write_json") if vars(command.options)[name]
     ]
     if len(forms) > 1:
         raise Exit(BAD_PARAMETER, f"{' and '.join(forms)} cannot be combined")
-    exact = len(command.parts) == 3 and not set("*?[") & {*command.options.key}
+    if command.options.without_executor_data and not command.options.write_json:
+        raise Exit(BAD_PARAMETER, "--without-executor-data needs --write-json")
     if command.options.health and (command.options.history or not exact):
         raise Exit(BAD_PARAMETER, "--health needs the whole key of one job, and cannot be combined with --history")
+
+
+def status(command: Command) -> None:
+    exact = len(command.parts) == 3 and not set("*?[") & {*command.options.key}
+    check_options(command, exact)
     keys = [dict(zip(KEY, command.parts, strict=True))] if exact else select_jobs(command)
     jobs: list[dict[str, Any]] = []
     idle = []
@@ -77,7 +85,9 @@ def status(command: Command) -> None:
                 task["taskEvents"] = sorted(task["taskEvents"], key=lambda event: event["timestamp"])
                 if reason := reasons.get(task["assignedTask"]["taskId"]):
                     task["pendingReason"] = reason
-            if command.options.write_json:
+            if command.options.without_executor_data:
+                add_watches(command, key, tasks)
+            elif command.options.write_json:
                 complete(tasks, command.api.known("/".join(key.values())))
             groups: dict[str, Any] = {"active": [task for task in tasks if task["status"] not in TERMINAL]}
             groups["inactive"] = [task for task in tasks if task["status"] in TERMINAL]
@@ -116,6 +126,15 @@ def complete(tasks: list[Task], known: dict[str, Task]) -> None:
             event.setdefault("message", None)
         if task["status"] not in TERMINAL and (least := find_least_watch(json_of(task["assignedTask"]["task"]))):
             task["leastWatchSecs"] = least
+
+
+def add_watches(command: Command, key: dict[str, str], tasks: list[Task]) -> None:
+    """Add leastWatchSecs as complete() does, from one copy of each definition."""
+    active = {instance_of(task): task for task in tasks if task["status"] not in TERMINAL}
+    for group in command.api.fetch_groups(key) if active else ():
+        if least := find_least_watch(json_of(group["config"])):
+            for instance in active.keys() & members(group):
+                active[instance]["leastWatchSecs"] = least
 
 
 def explain_briefly(task: Task) -> str:

@@ -19,7 +19,7 @@ from ..hidden import refuse_hidden
 from ..job_files import same
 from ..watch_time import note_long_update, note_short_update
 from . import failures, stalls
-from .command import BRIEF, Command, Task, created, has_been, id_of, last_event, moment, parse, spans
+from .command import BRIEF, Command, Task, created, has_been, id_of, last_event, members, moment, parse, spans
 from .jobs import json_of
 from .terminal import make_safe
 
@@ -48,16 +48,11 @@ def request(command: Command, loaded: Any, key: dict[str, str] | None = None) ->
     made = command.configuration(loaded)
     settings = command.made(describe.settings, loaded.data, command.instances)
     config = {**made["taskConfig"], "job": key or command.job}
-    summary = command.api.call("getConfigSummary", job=config["job"]).get("summary", {})
-    config = same.kept(config, [group["config"] for group in summary.get("groups", [])])
+    config = same.kept(config, [group["config"] for group in command.api.fetch_groups(config["job"])])
     return {"taskConfig": config, "instanceCount": made["instanceCount"], "settings": settings}
 
 
 # --- diff ------------------------------------------------------------------------------------------------------------
-
-
-def members(group: dict[str, Any]) -> list[int]:
-    return [i for part in group["instances"] for i in range(part["first"], part["last"] + 1)]
 
 
 def show_change(command: Command, wanted: dict[str, Any]) -> dict[str, list[dict[str, Any]]]:

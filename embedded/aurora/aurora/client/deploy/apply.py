@@ -22,7 +22,7 @@ from ..commands.updates import CLIENT_ID, ENDS, PAUSED
 from ..commands.updates import GOING as UPDATING
 from ..exit_codes import NETWORK, TIMEOUT, Exit
 from ..job_files import same
-from . import health, runs
+from . import definitions, health, runs
 from .order import AWAIT
 from .plan import by_job, finish, key_of, path_of, write
 from .run_store import RunStore
@@ -137,7 +137,7 @@ class Carrier:
         tasks = self.fetch_tasks([key])[key]  # last, so that no job can start and end before createJob
         is_recorded = record.get("digest") == planned["digest"] and record["started"] != planned["started"]
         ids = [] if is_recorded and tasks and runs.knows_more(record, tasks) else [*map(id_of, tasks)]
-        for task in self.api.call("getTasksStatus", query={"taskIds": ids}).get("tasks", []) if ids else []:
+        for task in definitions.add_data(self.api, tasks if ids else [], tasks):
             if not same.means(
                 executor_text(task["assignedTask"]["task"]), executor_text(step["description"]["taskConfig"])
             ):
@@ -156,7 +156,7 @@ class Carrier:
             self.api.call("createJob", description=step["description"])
         except Exit:
             # An earlier attempt may have done it, whose answer was lost, or somebody else has.
-            groups = self.api.call("getConfigSummary", job=key_of(step["key"])).get("summary", {}).get("groups", [])
+            groups = self.api.fetch_groups(key_of(step["key"]))
             new = executor_text(step["description"]["taskConfig"])
             if not groups or not all(same.means(executor_text(group["config"]), new) for group in groups):
                 raise

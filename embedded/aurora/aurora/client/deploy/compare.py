@@ -31,7 +31,7 @@ class Wanted(NamedTuple):
 class Seen(NamedTuple):
     """What the cluster has, by ROLE/ENV/NAME."""
 
-    active: dict[str, dict[int, Config]]  # the configuration of each instance
+    active: dict[str, dict[int, Config]]  # the configuration of each instance; only selected jobs have executor data
     ended: dict[str, dict[int, Config]]  # of jobs that have ended by themselves
     failed: dict[str, set[int]]  # their instances that did not succeed
     crons: dict[str, Config]
@@ -62,6 +62,10 @@ def frozen(value: Any) -> Hashable:
         parts = ((name, frozen(item)) for name, item in (value | ordered).items())
         return frozenset((name, part) for name, part in parts if part not in (None, frozenset()))
     return frozenset(map(frozen, value)) if isinstance(value, list) else value
+
+
+def list_distinct(configs: dict[int, Config]) -> list[Config]:
+    return [*{frozen(config): config for config in configs.values()}.values()]
 
 
 def kind_of(description: Config) -> str:
@@ -165,7 +169,7 @@ def job(key: str, wanted: Wanted, seen: Seen) -> Row:
 def differences(old: dict[int, Config], new: Config) -> str:
     """Return what differs, once for all instances that are alike."""
     after, known = lines(new), dict[str, None]()
-    for config in old.values():
+    for config in list_distinct(old):
         known[changed(lines(config), after)] = None
     return "\n".join(known)
 

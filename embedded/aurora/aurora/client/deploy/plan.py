@@ -23,9 +23,9 @@ from ..commands.updates import GOING
 from ..exit_codes import INTERRUPTED, Exit
 from ..hidden import refuse_hidden
 from ..job_files import describe, same
-from . import compare, health, order, quota_use, refusals, runs
+from . import compare, definitions, health, order, quota_use, refusals, runs
 from .run_store import RunStore
-from .scope import remove_cluster, within
+from .scope import add_short_forms, remove_cluster, within
 
 AT_ONCE = 8  # questions to the scheduler
 CHANGES = (compare.CREATE, compare.UPDATE, compare.REMOVE)
@@ -123,22 +123,43 @@ class Cluster:
         self.unwritten, why = {}, f"its record cannot be written, because {self.obstacle}"
         return [row._replace(state=compare.REFUSED, why=why) if row.key in refused else row for row in rows]
 
-    def look(self, jobs: dict[str, Plain], removes: bool = False) -> compare.Seen:
+    def fetch_crons(self, scope: list[str]) -> dict[str, Plain]:
+        """Return the cron jobs of the roles in scope. getJobs also sends a definition of each other job of its role."""
+        summaries = self.api.call("getRoleSummary").get("summaries", [])
+        selected = [key.partition("/")[0] for key in scope]
+        roles = [one["role"] for one in summaries if one.get("cronJobCount") and within(one["role"], selected)]
+        with concurrent.futures.ThreadPoolExecutor(AT_ONCE) as pool:
+            found = pool.map(lambda role: self.api.call("getJobs", ownerRole=role).get("configs", []), roles)
+            return {path_of(job["key"]): job for jobs in found for job in jobs if job.get("cronSchedule")}
+
+    def add_data(self, tasks: dict[str, dict[int, Plain]], selected: dict[str, Plain]) -> dict[str, dict[int, Plain]]:
+        """Return the tasks, those of the selected jobs with their executor data."""
+
+        def complete(key: str) -> list[Plain]:
+            mine = [*tasks[key].values()]
+            return definitions.add_data(self.api, mine, self.earlier.get(key, [])) if key in selected else mine
+
+        with concurrent.futures.ThreadPoolExecutor(AT_ONCE) as pool:
+            return by_job([task for mine in pool.map(complete, tasks) for task in mine])
+
+    def look(self, jobs: dict[str, Plain], only: list[str], removes: bool) -> compare.Seen:
         """Return what the cluster has. Jobs are those of the files."""
+        scope = add_short_forms(only, self.name) or ["*"]
+        selected = {key: job for key, job in jobs.items() if within(key, scope)}
         self.earlier = self.fetch_one_offs(jobs)
-        tasks = by_job(self.api.call("getTasksStatus", query={"statuses": ACTIVE}).get("tasks", []))
+        active = self.api.call("getTasksWithoutConfigs", query={"statuses": ACTIVE}).get("tasks", [])
+        tasks = self.add_data(by_job(active), selected)
         ending = {key for key, mine in tasks.items() if all(task["status"] == "KILLING" for task in mine.values())}
-        crons = {
-            path_of(job["key"]): job for job in self.api.call("getJobs").get("configs", []) if job.get("cronSchedule")
-        }
-        once = [key_of(key) for key, job in jobs.items() if not job["data"]["service"] and key not in crons]
+        crons = self.fetch_crons([*scope, self.name])  # select() must know whether a role has the cluster's name
+        once = [key_of(key) for key, job in selected.items() if not job["data"]["service"] and key not in crons]
         query = {"jobKeys": once, "statuses": ["FINISHED", "FAILED"]}
-        ended = by_job(self.api.call("getTasksStatus", query=query).get("tasks", []) if once else [])
+        ended = by_job(self.api.call("getTasksWithoutConfigs", query=query).get("tasks", []) if once else [])
+        ended = self.add_data(ended, selected)
         failed = {key: {i for i, task in mine.items() if task["status"] == "FAILED"} for key, mine in ended.items()}
         for key in jobs:
             self.latest.update(map(id_of, (ended.get(key, {}) | tasks.get(key, {})).values()))
         troubles = self.find_troubles({key: mine for key, mine in tasks.items() if key in jobs})
-        updates, records, sound = self.updates(jobs), self.read_records(jobs, removes), {}
+        updates, records, sound = self.updates(selected), self.read_records(jobs, removes), {}
         for key, known in self.known.items():
             sound[key] = {instance_of(t) for t in runs.list_last_run(known) if t["status"] in (*ACTIVE, "FINISHED")}
         return compare.Seen(configs(tasks), configs(ended), failed, crons, updates, ending, troubles, sound, records)
@@ -167,7 +188,7 @@ class Cluster:
         return ""
 
     def updates(self, jobs: dict[str, Plain]) -> dict[str, Plain]:
-        """Return the updates that are under way, with their configurations for the jobs of the files."""
+        """Return the updates that are under way, with their configurations for these jobs."""
         query, found = {"updateStatuses": GOING}, {}
         for update in self.api.call("getJobUpdateSummaries", jobUpdateQuery=query).get("updateSummaries", []):
             instructions: Plain = {}
@@ -251,12 +272,14 @@ class Cluster:
         self, read: Plain, only: list[str], remove: list[str], raise_quotas: bool = False
     ) -> tuple[list[compare.Row], dict[str, Plain]]:
         """Return the rows, and the steps for apply.py, by kind and key."""
-        tiers, seen = self.api.call("getTierConfigs"), self.look(read["jobs"], bool(remove))
+        tiers, seen = self.api.call("getTierConfigs"), self.look(read["jobs"], only, bool(remove))
         only, remove = self.select(read, seen, only, remove)
         jobs, quotas = (
             {k: v for k, v in read[name].items() if within(k, only or ["*"])} for name in ("jobs", "quotas")
         )
-        running = {key: [*found.values()] for key, found in [*seen.ended.items(), *seen.active.items()]}
+        running = {
+            key: compare.list_distinct(found) for key, found in (seen.ended | seen.active).items() if key in jobs
+        }
         running |= {key: [job["taskConfig"]] for key, job in seen.crons.items()}
         with concurrent.futures.ThreadPoolExecutor(AT_ONCE) as pool:
             asked = [pool.submit(self.ask, job, tiers, running.get(key, [])) for key, job in jobs.items()]

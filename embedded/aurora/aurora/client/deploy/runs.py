@@ -56,15 +56,20 @@ def parse(data: bytes | None) -> Plain:
     return record if is_whole else {}
 
 
-def list_last_run(tasks: list[Plain]) -> list[Plain]:
-    """Return the last task of each instance of the last run. A run begins when all earlier tasks have ended, unlike `job add`."""
-    run, busy_until = list[Plain](), 0.0
+def split_runs(tasks: list[Plain]) -> list[list[Plain]]:
+    """Return the tasks of each run, the oldest first. A run begins when all earlier tasks have ended, unlike `job add`."""
+    found, busy_until = [list[Plain]()], 0.0
     for task in sorted(tasks, key=created):
-        if not task.get("ancestorId") and created(task) > busy_until:
-            run = []
-        run.append(task)
+        if found[-1] and not task.get("ancestorId") and created(task) > busy_until:
+            found.append([])
+        found[-1].append(task)
         busy_until = max(busy_until, last_event(task).get("timestamp", 0) if task["status"] in TERMINAL else math.inf)
-    return [history[-1] for history in group_by_instance(run).values()]
+    return found if tasks else []
+
+
+def list_last_run(tasks: list[Plain]) -> list[Plain]:
+    """Return the last task of each instance of the last run."""
+    return [history[-1] for run in split_runs(tasks)[-1:] for history in group_by_instance(run).values()]
 
 
 def read_newest(record: Plain) -> int:
