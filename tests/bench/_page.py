@@ -15,7 +15,7 @@ from pathlib import Path
 import yaml
 
 ROOT = Path(__file__).parents[2]
-FOR_PLANNERS = ("Deployment", "Operations", "Restore", "Many agents")
+FOR_PLANNERS = ("Deployment", "Operations", "Restore", "Starting tasks", "Many agents")
 
 
 def describe_computer() -> str:
