@@ -97,7 +97,7 @@ def load_certificate(name: str, source: object, loader: Any) -> tuple[str, datet
     if not isinstance(files, Mapping) or files.keys() != {"certificate", "key"}:
         raise ValueError(f"expected {AUTHORITY}, the path of one PEM file, or {{certificate: PATH, key: PATH}}")
     chain = _load_file(files["certificate"], loader, security_certificates.certificates)
-    key = _load_file(files["key"], loader, security_certificates.key)
+    key = _load_file(files["key"], loader, security_certificates.server_key)
     # HAProxy needs the server's own certificate first.
     chain.sort(key=lambda certificate: certificate.public_key() != key.public_key())
     if chain[0].public_key() != key.public_key():

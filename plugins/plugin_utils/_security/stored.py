@@ -264,7 +264,7 @@ class StoredSecrets:
             return f"contains {host}.crt but not its key, {host}.key{there}"
         try:
             found, *others = self._load(f"{host}.crt", certificates.certificates)
-            public = self._load(f"{host}.key", certificates.key).public_key()
+            public = self._load(f"{host}.key", certificates.server_key).public_key()
         except ValueError as error:
             return f"contains an {error}"
         if not isinstance(public, (rsa.RSAPublicKey, ec.EllipticCurvePublicKey)):
