@@ -21,6 +21,10 @@ def listed(pairs: Iterable[Pair]) -> list[dict]:
 
 def told(old: bytes, plan: Plan, request: Request) -> dict:
     """Return the entries of the block, and how they differ from the entries of the blocks that it replaces."""
+    entries = [{"address": address, "names": [*names]} for address, names in request.entries]
+    same = {"block": request.block, "entries": entries, "added": [], "removed": [], "kept": entries, "adopted": []}
+    if plan.content == old:
+        return same
     lines = (old[len(BOM) :] if old.startswith(BOM) else old).split(b"\n")
     inside = [index for block in plan.replaced for index in range(block.first, block.last + 1)]
     had = [(address, to_text(name)) for address, name in pairs_of(lines, inside)]
@@ -28,8 +32,7 @@ def told(old: bytes, plan: Plan, request: Request) -> dict:
     before = set(had)
     there = {(address, name.lower()) for address, name in wanted}
     return {
-        "block": request.block,
-        "entries": listed(wanted),
+        **same,
         "added": listed(pair for pair in wanted if (pair[0], pair[1].lower()) not in before),
         "removed": listed(pair for pair in had if pair not in there),
         "kept": listed(pair for pair in wanted if (pair[0], pair[1].lower()) in before),

@@ -69,7 +69,10 @@ def make_plan(content: bytes, request: Request) -> Plan:
     replaced = [block for block in blocks if block.name == request.block]
     if len(replaced) > 1:
         raise HostsError(f"{replaced[1]} is a duplicate of {replaced[0]}. Nothing was changed: remove one of them")
-    before = {address for block in replaced for address, _name in pairs_of(lines, range(block.first, block.last + 1))}
+    inside = [index for block in replaced for index in range(block.first, block.last + 1)]
+    # Reading thousands of lines takes long, and mostly they are the wanted ones.
+    pairs = request.entries if [lines[index] for index in inside] == new else pairs_of(lines, inside)
+    before = {address for address, _names in pairs}
     if new:
         replaced += _adopted(lines, blocks, adopt, ours, warnings)
     for block in replaced:
@@ -106,7 +109,8 @@ def make_plan(content: bytes, request: Request) -> Plan:
 def keep_reached(content: bytes, request: Request, settings: list[bytes]) -> Request:
     """The request, and the names that its block in content has besides, as far as settings hold them with a port."""
     reached = {name.lower() for text in settings for name in REACHED.findall(text)}
-    reached -= {name.lower().encode() for _address, names in request.entries for name in names}
+    if reached:
+        reached -= {name.lower().encode() for _address, names in request.entries for name in names}
     if not reached:
         return request
     text = content[len(BOM) :] if content.startswith(BOM) else content
