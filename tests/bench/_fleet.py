@@ -23,6 +23,14 @@ from layouts.full_cluster import MORE_ROUTES, FullCluster
 MODEL = "model-agent"
 COPIES = ipaddress.ip_network("198.18.0.0/16")  # only the simulated network has a route to it
 ROUTES_FILE = "/etc/aurora-cluster/aurora-executor-routes.json"
+ROLES = {
+    f"team{number}": {
+        "uid": 2001 + number,
+        "logins": ["ann"],
+        "secrets": {"database": f"{{{{ lookup('aurora.cluster.password', 'team{number}-database') }}}}"},
+    }
+    for number in range(50)
+}
 PING: dict[str, object] = {"tasks": [{"ansible.builtin.ping": {}}]}
 # Makes the certificates of the copies, as their first deployment would.
 CERTIFY: dict[str, object] = {
@@ -66,7 +74,7 @@ class Fleet:
         # The program starts for each call, and is quicker without Python's site packages.
         self.ssh.write_text(f'#!/bin/sh\nexec /usr/bin/python3 -IS "{ROOT}/tests/bench/ssh/answers.py" "$@"\n')
         self.ssh.chmod(0o755)
-        cluster.write_inventory([MODEL])
+        self._write_inventory()
         self._prepare("aurora.cluster.site")
 
     def grow(self, agents: int) -> None:
@@ -78,9 +86,13 @@ class Fleet:
             self.copies.append(name)
             self.cluster.addresses[name] = str(COPIES[number])
             (registry / f"mesos-agent@{name}").write_text(registered.replace(MODEL, name))
-        self.cluster.write_inventory([MODEL, *self.copies])  # the model must be asked first
+        self._write_inventory()
         self._prepare("aurora.cluster.hosts", "aurora.cluster.site", "--limit", f"core,{MODEL}")
         self._prepare("certify.yml")
+
+    def _write_inventory(self, *new: str) -> None:
+        """The model must be asked first."""
+        self.cluster.write_inventory([MODEL, *self.copies, *new], aurora_cluster_job_roles=ROLES)
 
     def _prepare(self, *words: str) -> None:
         done = self.cluster.machines.play(self.cluster.inventory, *words)
@@ -140,7 +152,7 @@ class Fleet:
     def add_agent(self) -> Cost:
         """Measure a new agent, and stop it again. `grow` removes it from the cluster."""
         new = self.spares.pop()
-        self.cluster.write_inventory([MODEL, *self.copies, new])
+        self._write_inventory(new)
         cost = self.measure("aurora.cluster.site", "--limit", new)
         self.cluster.run_command(new, "systemctl stop mesos-agent.service")
         return cost

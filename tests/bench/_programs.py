@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import contextlib
 import ipaddress
+import itertools
 import json
 import os
 import resource
@@ -14,9 +15,11 @@ import socketserver
 import statistics
 import subprocess
 import sys
+import tempfile
 import threading
 import time
 import urllib.request
+from collections.abc import Iterator
 from pathlib import Path
 
 import client
@@ -24,6 +27,7 @@ from _computer import AURORA, install_programs
 from test_scheduler import SERVICE  # client.py has added its directory
 
 TIMES = 5
+HOSTS_FILE = "ansible_collections.aurora.cluster.plugins.modules.hosts_file"
 QUOTA = [{"numCpus": 100.0}, {"ramMb": 10000}, {"diskMb": 10000}]
 
 
@@ -71,20 +75,36 @@ def time_front_page(roles: int) -> float:
     return statistics.median(seconds)
 
 
-def time_hosts_file(base: Path, count: int) -> float:
-    """Return the processor seconds of the module, with its start. The file already has so many entries."""
-    first = ipaddress.ip_address("10.0.0.1")
-    entries = [{"address": str(first + number), "names": [f"machine{number}"]} for number in range(count)]
-    (base / "hosts").write_text("127.0.0.1 localhost\n")
-    options = {"path": str(base / "hosts"), "block": "bench", "entries": entries}
-    (base / "options.json").write_text(json.dumps({"ANSIBLE_MODULE_ARGS": options}))
-    command = [sys.executable, "-m", "ansible_collections.aurora.cluster.plugins.modules.hosts_file", "options.json"]
-    environment = {**os.environ, "PYTHONPATH": str(client.ROOT / "collections")}
-    seconds = []
-    for writes in (True, *[False] * TIMES):
+def _time_unchanged(base: Path, module: str, options: dict[str, object]) -> Iterator[float]:
+    """Let a module write a hosts file. Then yield the processor seconds of each further run, with its start."""
+    directory = Path(tempfile.mkdtemp(dir=base))
+    (directory / "hosts").write_text("127.0.0.1 localhost\n")
+    arguments = {"ANSIBLE_MODULE_ARGS": {"path": str(directory / "hosts"), **options}}
+    (directory / "options.json").write_text(json.dumps(arguments))
+    command = [sys.executable, "-m", module, "options.json"]
+    # Both modules start from compiled files.
+    environment = {**os.environ, "PYTHONPATH": str(client.ROOT / "collections"), "PYTHONPYCACHEPREFIX": str(base)}
+    environment.pop("PYTHONDONTWRITEBYTECODE", None)
+    for run in itertools.count():
         before = resource.getrusage(resource.RUSAGE_CHILDREN)
-        if json.loads(subprocess.check_output(command, cwd=base, env=environment))["changed"] != writes:
-            sys.exit("Only the first run of hosts_file should change the file")
+        if json.loads(subprocess.check_output(command, cwd=directory, env=environment))["changed"] != (run == 0):
+            sys.exit(f"Only the first run of {module} should change the file")
         after = resource.getrusage(resource.RUSAGE_CHILDREN)
-        seconds.append(after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime)
-    return statistics.median(seconds[1:])
+        if run:
+            yield after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
+
+
+def compare_hosts_files(base: Path) -> tuple[float, float, float]:
+    """Return ratios of hosts_file without a change: 20,000 ÷ 10,000 entries, and 10,000 ÷ blockinfile without and with `brief`."""
+    first = ipaddress.ip_address("10.0.0.1")
+    lines = [f"{first + number}\tmachine{number}.example.org machine{number}\n" for number in range(20000)]
+    text = "".join(lines[:10000])
+    cases = [
+        _time_unchanged(base, HOSTS_FILE, {"block": "bench", "entries": "".join(lines)}),
+        _time_unchanged(base, HOSTS_FILE, {"block": "bench", "entries": text}),
+        _time_unchanged(base, HOSTS_FILE, {"block": "bench", "entries": text, "brief": True}),
+        _time_unchanged(base, "ansible.modules.blockinfile", {"block": text}),
+    ]
+    rounds = [[next(case) for case in cases] for _time in range(TIMES)]
+    double, whole, brief, theirs = map(statistics.median, zip(*rounds, strict=True))
+    return double / whole, whole / theirs, brief / theirs

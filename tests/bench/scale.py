@@ -4,6 +4,7 @@
     python tests/bench/scale.py [--agents 100 1000]
 
 It needs root, and no machines. With other numbers of agents, it writes no page.
+With one number, as in --agents 100, it takes a few minutes, and prints only the ratios of an unchanged `site` and of `hosts_file`.
 To compare with an earlier release, copy tests/bench over a checkout of that release, and run the same command there.
 """
 
@@ -12,6 +13,7 @@ from __future__ import annotations
 import argparse
 import contextlib
 import json
+import statistics
 import tempfile
 from pathlib import Path
 from typing import NamedTuple
@@ -29,10 +31,10 @@ UNCHANGING = {
     "`plan`": "aurora.cluster.plan",
     "`status`": "aurora.cluster.status",
 }
-PINGS = {SITE: 6, "`plan`": 6, "`status`": 8}  # the goals for each agent, in empty tasks
+PINGS = {SITE: 3, "`plan`": 6, "`status`": 8}  # the goals for each agent, in empty tasks
 NO_FIREWALL = json.dumps({"firewall_enabled": False, "firewall_team_cidrs": [], "firewall_admin_cidrs": []})
 FINAL_CHECK = "component_units"  # the module with which every run that changes something ends, on every machine
-SECTION = """The cluster has `tls`, the firewall, monitoring, a team and a TCP route. The times are processor time of the controller.
+SECTION = """The cluster has `tls`, the firewall, monitoring, a TCP route, and 50 job roles with a generated password each. The times are processor time of the controller.
 
 {table}
 
@@ -79,16 +81,24 @@ def measure_fleet(fleet: Fleet, agents: int, with_calls: bool) -> tuple[Costs, l
     return costs, figures
 
 
+def measure_hosts_file() -> list[Figure]:
+    with tempfile.TemporaryDirectory() as directory:
+        growth, whole, brief = _programs.compare_hosts_files(Path(directory))
+    return [
+        Figure("`hosts_file` without a change and without `brief`, 20,000 ÷ 10,000 entries", growth, 2),
+        Figure("`hosts_file` without a change and without `brief`, 10,000 entries ÷ `blockinfile`", whole, 1.3),
+        Figure("The same with `brief`", brief, 1.3),
+    ]
+
+
 def measure_programs() -> list[Figure]:
     with tempfile.TemporaryDirectory() as directory:
-        base = Path(directory)
-        connections = _programs.count_log_connections(base)
-        hosts_file = _programs.time_hosts_file(base, 20000) / _programs.time_hosts_file(base, 10000)
+        connections = _programs.count_log_connections(Path(directory))
     front_page = _programs.time_front_page(100) / _programs.time_front_page(10)
     return [
         Figure("Connections of `task logs` ÷ instances", connections, 1),
         Figure("The embedded scheduler's front page, 100 roles and 10,000 tasks ÷ a tenth of both", front_page, 12),
-        Figure("`hosts_file` without a change and without `brief`, 20,000 ÷ 10,000 entries", hosts_file, 2),
+        *measure_hosts_file(),
     ]
 
 
@@ -110,13 +120,38 @@ def compare_sizes(costs: dict[int, Costs], few: int, many: int) -> tuple[str, li
     return format_table(head, rows), figures
 
 
+def time_unchanged(fleet: Fleet) -> list[float]:
+    """Return the seconds of `ping` and of `site`, each the median of three."""
+    rounds = [[fleet.measure_unchanged(UNCHANGING[title]).seconds for title in (EMPTY, SITE)] for _round in range(3)]
+    ping, site = map(statistics.median, zip(*rounds, strict=True))
+    print(f"{len(fleet.copies) + 1} agents: `ping` {ping:.1f} s, `site` {site:.1f} s", flush=True)
+    return [ping, site]
+
+
+def measure_site(agents: int) -> Figure:
+    with contextlib.closing(Fleet(spares=0)) as fleet:
+        fleet.deploy()
+        one = time_unchanged(fleet)
+        fleet.grow(agents)
+        ping, site = (seconds - fixed for seconds, fixed in zip(time_unchanged(fleet), one, strict=True))
+    return Figure(f"{SITE}: time for each agent among {agents} ÷ one `ping`", site / ping, PINGS[SITE])
+
+
+def format_figures(figures: list[Figure]) -> str:
+    return format_table(("Figure", "Measured", "Goal", "Result"), [figure.format_row() for figure in figures])
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--agents", type=int, nargs=2, default=AGENTS, metavar=("FEW", "MANY"))
-    few, many = parser.parse_args().agents
-    if not 1 < few < many:
-        parser.error("--agents needs two rising numbers above 1")
+    parser.add_argument("--agents", type=int, nargs="+", default=AGENTS)
+    sizes = parser.parse_args().agents
+    if len(sizes) > 2 or sizes[0] < 2 or sizes != sorted(set(sizes)):
+        parser.error("--agents needs one number above 1, or two rising numbers")
     leave_network()
+    if len(sizes) == 1:
+        print(format_figures([measure_site(sizes[0]), *measure_hosts_file()]))
+        return
+    few, many = sizes
     costs, calls = {}, []
     with contextlib.closing(Fleet(spares=3)) as fleet:
         fleet.deploy()
@@ -125,8 +160,7 @@ def main() -> None:
             calls += counted
     table, figures = compare_sizes(costs, few, many)
     # The programs come last, because a child's peak memory begins at that of this process.
-    rows = [figure.format_row() for figure in [*figures, *calls, *measure_programs()]]
-    goals = format_table(("Figure", "Measured", "Goal", "Result"), rows)
+    goals = format_figures([*figures, *calls, *measure_programs()])
     if [few, many] != AGENTS:
         print(table, goals, sep="\n\n")
         return

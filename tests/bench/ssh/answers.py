@@ -17,7 +17,7 @@ import stand_in
 MODULE = re.compile(rb"module_fqn='(?:[a-z_]+\.)*([a-z_]+)'")
 # plays/tasks/hold_back.yml asks only the first agent, without options. No copy may get that answer for its own question.
 WITHOUT_OPTIONS = re.compile(rb'"ANSIBLE_MODULE_ARGS": *\{"_ansible_')
-FED = re.compile(r"python\S* && sleep 0|dd of=")  # the commands that read a module or a file
+FED = re.compile(r"python3\W*$|dd of=")  # the commands that read a module or a file
 BLOCK = re.compile(r"(# BEGIN aurora\.cluster hosts.*?# END aurora)")  # which is the same on all machines
 PATIENCE = 300  # seconds for the model to answer
 
