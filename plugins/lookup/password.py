@@ -68,9 +68,11 @@ def read_password(store: Secrets, name: str) -> str:
 
 
 class LookupModule(Lookup):
+    # All that it reads by itself. _inventory/team_values.py relies on this.
+    VARIABLES = ("aurora_cluster_secrets_directory", "inventory_dir", vault.SETTING, *run_mode.VARIABLES)
+
     def run(self, terms: list[str], variables: Any = None, **kwargs: Any) -> list[str]:
-        names = ("aurora_cluster_secrets_directory", "inventory_dir", vault.SETTING, *run_mode.VARIABLES)
-        known = {name: self._templar.template(variables[name]) for name in names if name in variables}
+        known = {name: self._templar.template(variables[name]) for name in self.VARIABLES if name in variables}
         directory, inventory = known.get("aurora_cluster_secrets_directory"), known.get("inventory_dir")
         if not (directory or inventory):
             raise AnsibleUndefinedVariable("This host has neither inventory_dir nor aurora_cluster_secrets_directory")

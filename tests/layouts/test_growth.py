@@ -46,6 +46,14 @@ def play(cluster, playbook, *options):
     return done.stdout, reads
 
 
+def declare_counted_role(cluster):
+    """Return the settings with a role whose secret adds a line to a file for each evaluation, and that file."""
+    notes = cluster.home / "evaluations"
+    notes.write_text("")
+    secrets = {"database": f"{{{{ lookup('pipe', 'echo >>{notes}; echo hush') }}}}"}
+    return {"aurora_cluster_job_roles": {"shop": {"uid": 2001, "logins": ["ann"], "secrets": secrets}}}, notes
+
+
 def list_tasks(said, host):
     """Return the tasks that a host did not skip."""
     tasks = re.findall(r"^TASK \[(.*?)\] \*+\n(.*?)(?=^TASK|^PLAY)", said, re.MULTILINE | re.DOTALL)
@@ -55,10 +63,11 @@ def list_tasks(said, host):
 @pytest.mark.beyond_core
 def test_playbooks_on_empty_machines(full):
     """Two deployments take too long for CI, so `site` runs the agents' plays in check mode. It begins with the plays of `plan`."""
-    counts = []
+    counts, evaluations = [], []
     for agents in (FEW, MORE):
         shutil.rmtree(full.home / ".secrets", ignore_errors=True)  # so that both runs take the same tasks
-        full.write_inventory(agents)
+        settings, notes = declare_counted_role(full)
+        full.write_inventory(agents, **settings)
         done, reads = count_reads(full, "balancer_absent", "aurora.cluster.status")
         assert "TASK [Combine the results]" in done.stdout, done.stdout[-3000:]
         said, reads_of_site = play(full, "site", "--check", "--tags", "mesos_slave")
@@ -66,6 +75,8 @@ def test_playbooks_on_empty_machines(full):
         reads_of_audit = count_reads(full, "audit")[1]
         assert reads_of_audit
         counts.append(reads + reads_of_site + reads_of_audit)
+        evaluations.append(len(notes.read_text()))
+    assert evaluations[0] == evaluations[1] > 0, "a role's secret is evaluated for each agent"
     assert counts[0]
     assert counts[1] - counts[0] == {}, HELP
 
@@ -98,6 +109,22 @@ def test_one_more_agent_and_one_more_route(full):
     said, more = play(full, "site", "aurora.cluster.status")
     assert re.findall(r"changed=[1-9]", said) == []
     assert more - few == {}, HELP
+
+
+@pytest.mark.operation
+def test_a_deployment_evaluates_a_secret_as_often_for_more_agents(empty_network):
+    evaluations = []
+    for agents in (FEW, [*MORE, "agent4"]):
+        cluster = FullCluster(agents)
+        try:
+            settings, notes = declare_counted_role(cluster)
+            cluster.write_inventory(agents, **settings)
+            play(cluster, "site", "aurora.cluster.site", "aurora.cluster.secrets")
+            evaluations.append(len(notes.read_text()))
+            assert cluster.run_command(agents[-1], "cat /etc/aurora-cluster/job-roles/secrets/shop/database") == "hush"
+        finally:
+            cluster.remove()
+    assert evaluations[0] == evaluations[1]
 
 
 @pytest.mark.operation

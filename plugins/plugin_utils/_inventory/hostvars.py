@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import functools
 from collections.abc import Mapping
 
 from ansible.errors import AnsibleError
@@ -13,6 +14,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.facts im
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups import cluster_hosts
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import read_role_files
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.security import HELD_BACK, KEPT
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.team_values import TEAMS, evaluate_in_turn
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.templates import Search
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import drop_omitted, get_loader
@@ -74,27 +76,29 @@ def plain(value):
     return value
 
 
+def _plain_variable(variables, name):
+    try:
+        return plain(variables[name])
+    except (AnsibleError, UndefinedError) as error:
+        return Unresolved(" ".join(str(error.__cause__ or error).split()).rstrip("."))
+
+
 def plain_variables(variables, names):
     """Return those of a machine's variables that are set. hostvars templates a value when it is read."""
-    values = {}
-    for name in names:
-        if name in variables:
-            try:
-                values[name] = plain(variables[name])
-            except (AnsibleError, UndefinedError) as error:
-                values[name] = Unresolved(" ".join(str(error.__cause__ or error).split()).rstrip("."))
-    return values
+    return {name: _plain_variable(variables, name) for name in names if name in variables}
 
 
-def plain_in_turn(raw, names, loader, host):
+def plain_in_turn(raw, names, loader, host, teams=()):
     """Return what plain_variables does, from the untemplated variables `raw`.
 
     Ansible evaluates a variable again wherever a template mentions it. Here, later templates get the values that are already known.
+    teams: variable -> its evaluations on the machines before this one (team_values.py).
     """
     known, values = dict(raw), {}
     variables = HostVarsVars(known, loader, host)
     for name in names:
-        values.update(plain_variables(variables, [name]))
+        evaluate = functools.partial(_plain_variable, variables, name)
+        values[name] = evaluate_in_turn(teams[name], raw, name, evaluate) if name in teams else evaluate()
         if isinstance(values[name], (str, int)) and "{" not in str(values[name]):  # which Ansible could evaluate twice
             known[name] = values[name]
     return values
@@ -122,13 +126,13 @@ def plain_hosts(hostvars, groups, known, imported=None):
     Both are dictionaries by host. The names leave out the variables that Ansible itself sets. `imported` are variables that override the inventory's.
     """
     hosts, names = {}, {}
-    wanted = {}
+    wanted, teams = {}, {name: [] for name in TEAMS}
     for host in cluster_hosts(groups):
         raw = {**read_raw_variables(hostvars, host), **(imported or {})}
         for name in raw:
             if name not in wanted:
                 wanted[name] = looked_at(name, known)
-        hosts[host] = plain_in_turn(raw, [name for name in raw if wanted[name]], get_loader(hostvars), host)
+        hosts[host] = plain_in_turn(raw, [name for name in raw if wanted[name]], get_loader(hostvars), host, teams)
         # A role's own templates may look at other machines; what is read for other machines may not.
         looking = [
             name

@@ -22,10 +22,15 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.groups i
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain, plain_variables
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.roles import Known, effective_value, load_roles
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.shared import compute_once
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.team_values import TEAMS, evaluate_in_play
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.unresolved import Unresolved
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.values import form_of, is_true, value_problems
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import did_you_mean
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.written import spelling, written_problems
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import (
+    find_host_variables,
+    find_task_variables,
+)
 from jinja2 import pass_context
 from jinja2.runtime import Context, missing
 
@@ -170,6 +175,12 @@ def read(variables: Mapping[str, Any], name: str) -> Any:
 
     `variables` are those of one machine, for example hostvars[host] or task_vars after templating.
     """
+    if name in TEAMS and name in (raw := getattr(variables, "untemplated", None) or find_host_variables(variables)):
+        return evaluate_in_play(raw, name, lambda: _read(variables, name))
+    return _read(variables, name)
+
+
+def _read(variables: Mapping[str, Any], name: str) -> Any:
     known = load_roles()
     spec = _find_spec(name, known)
     if name not in variables:
@@ -230,6 +241,12 @@ class _TemplateVariables(Mapping[str, Any]):
 
     def __init__(self, context: Context) -> None:
         self._context = context
+
+    @property
+    def untemplated(self) -> Mapping[str, Any]:
+        """The second engine's context has its own (_roles/quick_templates.py)."""
+        own = getattr(self._context, "untemplated", None)
+        return find_task_variables() if own is None else own
 
     def __getitem__(self, name: str) -> Any:
         if (value := self._context.resolve_or_missing(name)) is missing:

@@ -7,20 +7,44 @@ Each task has its own process on the controller. So the first task of a play lea
 
 from __future__ import annotations
 
+import contextlib
 import fcntl
 import hashlib
 import json
-import os
-from collections.abc import Callable, Iterable, Mapping
+import pickle
+import shutil
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any, TextIO, TypeVar
 
 from ansible import constants
 from ansible.vars.hostvars import HostVars
-from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import find_play
+from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import Play, find_play
+
+try:
+    from cryptography.fernet import Fernet
+except ImportError:  # ansible-core depends on it; ansible-test imports plugins without it
+    Fernet = None
 
 PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
 Result = TypeVar("Result")
+KEY = Fernet and Fernet.generate_key()  # only in memory; the tasks inherit it from their parent
+
+
+def _find_our_play() -> Play | None:
+    """A user's play may change any variable between two tasks, so nothing is shared there."""
+    play = find_play()
+    return play if play and Path(play.path).resolve().is_relative_to(PLAYBOOKS) else None
+
+
+@contextlib.contextmanager
+def _open_locked(directory: str, question: list[Any]) -> Iterator[TextIO]:
+    path = Path(constants.DEFAULT_LOCAL_TMP, directory, hashlib.sha256(json.dumps(question).encode()).hexdigest())
+    path.parent.mkdir(exist_ok=True)
+    with open(path, "a+", encoding="utf-8") as file:
+        fcntl.lockf(file, fcntl.LOCK_EX)  # the other tasks wait for the first
+        file.seek(0)
+        yield file
 
 
 def compute_once(
@@ -29,17 +53,33 @@ def compute_once(
     """Return function(hosts, hostvars, *arguments), which runs once in each play of this collection.
 
     The function must read no facts or results, because a play changes them. It must return JSON's types, and no secret.
-    A user's play may change any variable between two tasks, so nothing is shared there.
     """
-    names, play = list(hosts), find_play()
-    if not (play and isinstance(hostvars, HostVars) and Path(play.path).resolve().is_relative_to(PLAYBOOKS)):
+    names, play = list(hosts), _find_our_play()
+    if not (play and isinstance(hostvars, HostVars)):
         return function(names, hostvars, *arguments)
-    question = json.dumps([play.identity, function.__module__, function.__qualname__, names, arguments])
-    path = os.path.join(constants.DEFAULT_LOCAL_TMP, f"shared-{hashlib.sha256(question.encode()).hexdigest()}")
-    with open(path, "a+", encoding="utf-8") as file:
-        fcntl.lockf(file, fcntl.LOCK_EX)  # the other tasks wait for the first
-        file.seek(0)
+    with _open_locked("shared", [play.identity, function.__module__, function.__qualname__, names, arguments]) as file:
         if not (answer := file.read()):
             answer = json.dumps(function(names, hostvars, *arguments))
             file.write(answer)
     return json.loads(answer)
+
+
+@contextlib.contextmanager
+def open_secret_list(name: str) -> Iterator[list[Any] | None]:
+    """Yield a list that the tasks of this play read and change one after another; or None in a user's play. Its file is encrypted."""
+    if not (play := _find_our_play()):
+        yield None
+        return
+    with _open_locked("shared-secrets", [play.identity, name, KEY.decode()]) as file:
+        token = file.read()
+        before = Fernet(KEY).decrypt(token) if token else pickle.dumps([])
+        items = pickle.loads(before)  # noqa: S301 - only this command has the key
+        yield items
+        if (after := pickle.dumps(items)) != before:
+            file.truncate(0)
+            file.write(Fernet(KEY).encrypt(after).decode())
+
+
+def forget_secret_lists() -> None:
+    """Call this when a secret gets another value."""
+    shutil.rmtree(Path(constants.DEFAULT_LOCAL_TMP, "shared-secrets"), ignore_errors=True)

@@ -8,7 +8,7 @@ A value that a role will know (its defaults, loop variables) is no fault; one th
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 
 from ansible.errors import AnsibleError
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.words import misspelt
@@ -69,6 +69,15 @@ def stays_shut(value):
     except AnsibleError:
         return True
     return False
+
+
+def find_templates(value: object) -> Iterator[str]:
+    """Yield the texts in a raw value that may be templates, also those from a vault."""
+    if isinstance(value, (Mapping, list, tuple)):
+        for item in value.values() if isinstance(value, Mapping) else value:
+            yield from find_templates(item)
+    elif not stays_shut(value) and re.search(r"\{[{%]|^#jinja2:", str(value)):
+        yield str(value)
 
 
 def refers_to(raw: Mapping[str, object], name: str, wanted: str) -> bool:

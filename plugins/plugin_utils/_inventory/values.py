@@ -93,7 +93,11 @@ def type_problems(name, value, option, secret=False):
 
 
 def form_of(name, forms):
-    return next((form for form in forms if any(fnmatch.fnmatchcase(name, one) for one in form["variables"])), None)
+    for form in forms:
+        for pattern in form["variables"]:
+            if pattern == name or ("*" in pattern and fnmatch.fnmatchcase(name, pattern)):
+                return form
+    return None
 
 
 def form_problems(name, value, form):

@@ -24,8 +24,7 @@ Places = Mapping[str, list[str]]  # a secret or login -> the digests of the gene
 def _read_declared(variables: Mapping[str, Any], name: str) -> Mapping[str, Any]:
     # No task can deploy a value that cannot be read, and preflight reports it.
     with contextlib.suppress(AnsibleError, UndefinedError):
-        if variables.get(name):
-            return read(variables, name)
+        return read(variables, name)
     return {}
 
 

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import contextlib
+import functools
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
@@ -13,6 +14,11 @@ from ansible.errors import AnsibleUndefinedVariable
 from ansible.template import Templar
 from ansible_collections.aurora.cluster.plugins.plugin_utils._balancing import balancer
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.team_values import (
+    TEAMS,
+    Evaluation,
+    evaluate_in_turn,
+)
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.variables import RoleVariables
 from ansible_collections.aurora.cluster.plugins.plugin_utils._security import run_mode
@@ -29,8 +35,17 @@ def _find_lookups(value: Any) -> Iterator[str]:
             yield from _find_lookups(item)
 
 
+def _run_lookups(value: Any, templar: Templar) -> dict[str, Any]:
+    results = {}
+    for template in _find_lookups(value):
+        with contextlib.suppress(AnsibleUndefinedVariable):  # only a role of the user's can evaluate it
+            results[template] = templar.template(template)
+    return results
+
+
 def provide_secrets(hostvars: Any, groups: Mapping[str, list[str]], hosts: Iterable[str], templar: Templar) -> None:
     """Create and renew what these machines need. AnsibleError or UndefinedError says why that is impossible."""
+    teams: dict[str, list[Evaluation]] = {name: [] for name in TEAMS}
     for host in hosts:
         given = {**raw(hostvars, host), "hostvars": hostvars, "groups": groups}
         variables = RoleVariables("_common", given, templar)
@@ -39,9 +54,11 @@ def provide_secrets(hostvars: Any, groups: Mapping[str, list[str]], hosts: Itera
             certified, directory = plain(variables["_common_certified"]), plain(variables["_common_secrets_directory"])
             balancer.issue_certificate(hostvars, groups, certified["names"], directory, certified["aliases"])
         own = templar.copy_with_new_env(available_variables=given)
-        for template in _find_lookups([given[name] for name in given if not name.startswith(NOT_OF_THE_INVENTORY)]):
-            with contextlib.suppress(AnsibleUndefinedVariable):  # only a role of the user's can evaluate it
-                own.template(template)
+        for name, value in given.items():
+            if name in teams:
+                evaluate_in_turn(teams[name], given, name, functools.partial(_run_lookups, value, own))
+            elif not name.startswith(NOT_OF_THE_INVENTORY):
+                _run_lookups(value, own)
 
 
 def describe_discarded(hostvars: Any, groups: Mapping[str, list[str]], hosts: list[str], templar: Templar) -> str:

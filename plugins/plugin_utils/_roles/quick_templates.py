@@ -18,8 +18,8 @@ from jinja2.nativetypes import NativeEnvironment, NativeTemplate
 from jinja2.runtime import Context, missing
 
 VARIABLES = "__variables"
-# Lookups, and backslashes, which Ansible keeps within quotes.
-NEEDS_ANSIBLE = re.compile(r"\b(lookup|query|q)\(|\\")
+# Lookups except those on the way to the secrets, and backslashes, which Ansible keeps within quotes.
+NEEDS_ANSIBLE = re.compile(r"\b(query|q)\(|\blookup\((?!'ansible.builtin.vars', '\w+'\)|'aurora.cluster.secrets')|\\")
 
 
 class NoValue(jinja2.ChainableUndefined, jinja2.StrictUndefined):
@@ -60,7 +60,13 @@ class _Plugins(dict[str, Any]):
 
 
 class _Context(Context):
+    @property
+    def untemplated(self) -> Mapping[str, Any]:
+        return getattr(self.parent[VARIABLES], "untemplated", {})
+
     def resolve_or_missing(self, key: str) -> Any:
+        if key == "lookup":
+            return self.parent[VARIABLES].look_up_secrets
         found = super().resolve_or_missing(key)
         return self.parent[VARIABLES].get(key, missing) if found is missing else found
 

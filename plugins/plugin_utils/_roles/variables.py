@@ -15,8 +15,10 @@ from typing import Any
 
 from ansible import template
 from ansible.errors import AnsibleError
+from ansible.plugins.loader import lookup_loader
 from ansible.template import Templar
 from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.hostvars import plain
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import defaults, read_role_files
 from ansible_collections.aurora.cluster.plugins.plugin_utils._roles.quick_templates import (
     NoValue,
@@ -76,8 +78,13 @@ class RoleVariables(Mapping[str, Any]):
         return self._found[name]
 
     @functools.cached_property
+    def untemplated(self) -> dict[str, Any]:
+        """What a user's templates see."""
+        return prefer_users_files(self.all)
+
+    @functools.cached_property
     def _users_templar(self) -> Templar:
-        return self._templar.copy_with_new_env(available_variables=prefer_users_files(self.all))
+        return self._templar.copy_with_new_env(available_variables=self.untemplated)
 
     def __iter__(self) -> Iterator[str]:
         return iter(self.all)
@@ -94,6 +101,15 @@ class RoleVariables(Mapping[str, Any]):
         if isinstance(secrets := self._found.get("_common_secrets"), dict):
             arguments["_common_secrets"] = secrets
         return self._templar.copy_with_new_env(available_variables={**self.all, **arguments}).evaluate_expression(call)
+
+    def look_up_secrets(self, plugin: str, *terms: str, **options: Any) -> Any:
+        """The second engine's lookup(). Ansible would compile each variable on the way to the secrets, for each machine."""
+        if plugin == "ansible.builtin.vars":
+            return self[terms[0]]
+        # The filter default would hide the error in a user's value, and a generated password would replace the user's.
+        if any(isinstance(value, NoValue) for name, value in self._found.items() if name not in self._ours):
+            return self._templar.template(self.all["_common_given_secrets"])
+        return lookup_loader.get(plugin, templar=self._templar).run(plain(terms), self.all, **plain(options))[0]
 
     def look_up_quickly(self, plugin: str, term: str, **options: Any) -> Any:
         """Return what `lookup` returns, but render the role's templates with the second engine, which compiles them once."""
@@ -136,6 +152,8 @@ def preload(roles: Iterable[str]) -> None:
 
     for role in COMPONENTS:
         defaults(role)
+    for plugin in ("aurora.cluster.secrets", "ansible.builtin.file"):
+        lookup_loader.get(plugin, class_only=True)
     compile_all(_read_templates("firewall"))
     for role in ("_common", "hosts", "firewall", *roles):
         for kind in ("defaults", "vars"):

@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 
 from ansible.errors import AnsibleError
 from ansible.release import __version__
-from ansible.vars.hostvars import HostVars
+from ansible.vars.hostvars import HostVars, HostVarsVars
 
 try:
     from ansible._internal._datatag._tags import Origin
@@ -54,6 +54,11 @@ def find_task_variables() -> Mapping[str, Any]:
     """Return the variables of the task whose template is being evaluated, without templating; or none if that is unknown."""
     context = TemplateContext.current(optional=True) if TemplateContext else None
     return getattr(getattr(context, "templar", None), "available_variables", {})
+
+
+def find_host_variables(variables: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return the variables behind hostvars[host], without templating; or none if that is unknown."""
+    return getattr(variables, "_vars", {}) if isinstance(variables, HostVarsVars) else {}
 
 
 class Play(NamedTuple):

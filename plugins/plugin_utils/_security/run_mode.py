@@ -18,6 +18,7 @@ from typing import Any
 
 from ansible import constants, context
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.reader import read
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.shared import forget_secret_lists
 
 SETTING = "aurora_cluster_write_secrets"
 AWX = ("awx_job_id", "tower_job_id")
@@ -33,6 +34,7 @@ def _locate(name: str) -> Path:
 def set_marks(*marks: str) -> None:
     """Replace the marks, and drop the stand-ins, which would hide the secrets of a later playbook in this command."""
     shutil.rmtree(_locate("stand-ins"), ignore_errors=True)
+    forget_secret_lists()
     for mark in (READS, CREATES):
         if mark in marks:
             _locate(mark).touch()

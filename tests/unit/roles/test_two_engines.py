@@ -109,6 +109,31 @@ def test_backslashes_and_lookups_are_left_to_ansible(text):
     assert compile_template(text) is None
 
 
+@pytest.mark.parametrize(
+    "settings",
+    [
+        {"aurora_cluster_secrets": {"operator": trust_as_template("{{ nobody_set_this }}")}},
+        {"aurora_cluster_secrets": {"operator": "no spaces"}},
+        {"awx_job_id": 7},
+    ],
+    ids=["an undefined password", "an invalid password", "a job that would discard them"],
+)
+def test_no_password_is_generated_in_spite_of_an_error(settings, tmp_path):
+    given = {"aurora_cluster_security": "passwords", "aurora_cluster_secrets_directory": str(tmp_path), **settings}
+    variables = RoleVariables("_common", describe_machine(given), Templar(DataLoader()))
+    assert attempt(variables.__getitem__, "_common_secrets") == NO_VALUE
+    assert not (tmp_path / "operator").exists()
+
+
+def test_a_second_machine_compiles_nothing_for_its_secrets(secrets_directory, monkeypatch):
+    given = describe_machine({**EVERYTHING, "aurora_cluster_secrets_directory": secrets_directory})
+    variables = RoleVariables("_common", given, Templar(DataLoader()))
+    expected = Templar(DataLoader(), variables=variables.all).template(variables.all["_common_secrets"])
+    assert variables["_common_secrets"] == expected
+    monkeypatch.setattr("jinja2.Environment.compile", None)
+    assert RoleVariables("_common", given, Templar(DataLoader()))["_common_secrets"] == expected
+
+
 REDIS = {"job": "shop/prod/redis", "protocol": "tcp", "listen": 6379, "networks": ["203.0.113.0/24", "2001:db8:2::/48"]}
 TLS = {"aurora_cluster_security": "tls"}
 

@@ -22,7 +22,7 @@ WRITES = re.compile(
     r"""|\.(mkdir|touch|unlink|write_bytes|write_text)\(|\bopen\(.*["'](r\+|[wax]\+?)b?["']"""
 )
 # They use only temporary files that end with the command.
-SCRATCH = {"compute_once", "is_first_time", "greet"}
+SCRATCH = {"compute_once", "open_secret_list", "is_first_time", "greet"}
 
 
 def is_ours(thing):

@@ -1,0 +1,117 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Evaluate the teams' variables, which have a template for each secret, for two machines and not for all.
+
+A machine gets the value of the two only if they agree, and if it has the same variables that the templates can read.
+"""
+
+from __future__ import annotations
+
+import dataclasses
+import hashlib
+import re
+from collections.abc import Callable, Iterable, Mapping
+from typing import Any
+
+from ansible import constants, template
+from ansible.parsing import vault
+from ansible.plugins.loader import lookup_loader
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.shared import open_secret_list
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.templates import find_templates
+
+TEAMS = ("aurora_cluster_job_roles", "aurora_cluster_logins")
+# With these words a template can read what it does not name, or what differs on each machine.
+UNSHARED = frozenset(
+    ["inventory_hostname", "hostvars", "vars", "varnames", "template", "config", "include", "import", "extends"]
+)
+LOOKUP = re.compile(r"""\b(?:lookup|query|q)\b(?:\(\s*["']([\w.]+)["']\s*[,)])?""")
+MOST_VALUES = 8  # with more, the machines' variables differ too much for a search to pay
+
+Variables = Mapping[str, Any]  # of one machine, without templating
+
+
+@dataclasses.dataclass
+class Evaluation:
+    inputs: list[str]  # the variables that it depends on
+    digest: str  # of their values
+    hosts: set[str]  # the machines on which it has given this value
+    value: Any  # None if each machine must evaluate it
+
+
+def _list_lookup_inputs(name: str) -> list[str] | None:
+    """Return the variables that a lookup reads by itself, or None if there is no such lookup."""
+    if not name or (plugin := lookup_loader.get(name, class_only=True)) is None:
+        return None
+    options = constants.config.get_configuration_definitions("lookup", plugin._load_name).values()
+    declared = [variable["name"] for option in options for variable in option.get("vars", [])]
+    return [*declared, *getattr(plugin, "VARIABLES", ["ansible_search_path"])]
+
+
+def _list_inputs(variables: Variables, name: str) -> list[str] | None:
+    """Return the variables on which a variable may depend, also those that are not set; or None if that cannot be told."""
+    waiting, seen = [name], set()
+    while waiting:
+        if (word := waiting.pop()) in UNSHARED:
+            return None
+        if word in seen:
+            continue
+        seen.add(word)
+        for text in find_templates(variables.get(word)):
+            waiting += re.findall(r"\w+", text)
+            for lookup in LOOKUP.findall(text):
+                if (inputs := _list_lookup_inputs(lookup)) is None:
+                    return None
+                waiting += inputs
+    return sorted(seen)
+
+
+def _describe(value: Any) -> Any:
+    """Return what tells a value from others. Opening a vault takes long."""
+    if isinstance(value, Mapping):
+        return {key: _describe(item) for key, item in value.items()}
+    if isinstance(value, (list, tuple)):
+        return [_describe(item) for item in value]
+    if isinstance(value, vault.EncryptedString):
+        value = vault.VaultHelper.get_ciphertext(value, with_tags=True)
+    return value, template.is_trusted_as_template(value)
+
+
+def _digest(variables: Variables, inputs: Iterable[str]) -> str:
+    values = {name: variables[name] for name in inputs if name in variables}
+    return hashlib.sha256(ascii(_describe(values)).encode()).hexdigest()
+
+
+def _recall(known: list[Evaluation], variables: Variables, name: str, evaluate: Callable[[], Any]) -> Any:
+    """Return the value, and add to `known` what that has shown; or None if this machine shares no value."""
+    host = str(variables.get("inventory_hostname"))
+    same = next((one for one in known if one.digest == _digest(variables, one.inputs)), None)
+    if same is None:
+        if len(known) == MOST_VALUES:
+            return None
+        if (inputs := _list_inputs(variables, name)) is None:
+            known.append(Evaluation([name], _digest(variables, [name]), set(), None))
+            return None
+        value = evaluate()
+        known.append(Evaluation(inputs, _digest(variables, inputs), {host}, value if isinstance(value, dict) else None))
+        return value
+    if same.value is None or host in same.hosts or len(same.hosts) > 1:
+        return same.value
+    # The second machine shows a random value, and a lookup that reads the machine's name by itself.
+    value = evaluate()
+    same.hosts.add(host)
+    if value != same.value:
+        same.value = None
+    return value
+
+
+def evaluate_in_turn(known: list[Evaluation], variables: Variables, name: str, evaluate: Callable[[], Any]) -> Any:
+    """Return evaluate() or an equal value, in a loop over machines. `known` is an empty list for the first machine."""
+    value = _recall(known, variables, name, evaluate)
+    return evaluate() if value is None else value
+
+
+def evaluate_in_play(variables: Variables, name: str, evaluate: Callable[[], Any]) -> Any:
+    """Return evaluate(), or an equal value from another task of this play."""
+    with open_secret_list(name) as known:
+        value = None if known is None else _recall(known, variables, name, evaluate)
+    return evaluate() if value is None else value  # other tasks need not wait for this
