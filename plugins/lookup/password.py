@@ -68,7 +68,7 @@ def read_password(store: Secrets, name: str) -> str:
 
 
 class LookupModule(Lookup):
-    # All that it reads by itself. _inventory/team_values.py relies on this.
+    # The variables that this lookup reads by itself. _inventory/team_values.py relies on this.
     VARIABLES = ("aurora_cluster_secrets_directory", "inventory_dir", vault.SETTING, *run_mode.VARIABLES)
 
     def run(self, terms: list[str], variables: Any = None, **kwargs: Any) -> list[str]:

@@ -7,10 +7,12 @@ Each task has its own process on the controller. So the first task of a play lea
 
 from __future__ import annotations
 
+import base64
 import contextlib
 import fcntl
 import hashlib
 import json
+import os
 import pickle
 import shutil
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -21,14 +23,12 @@ from ansible import constants
 from ansible.vars.hostvars import HostVars
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import Play, find_play
 
-try:
+with contextlib.suppress(ImportError):  # ansible-core depends on it; ansible-test imports plugins without it
     from cryptography.fernet import Fernet
-except ImportError:  # ansible-core depends on it; ansible-test imports plugins without it
-    Fernet = None
 
 PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
 Result = TypeVar("Result")
-KEY = Fernet and Fernet.generate_key()  # only in memory; the tasks inherit it from their parent
+KEY = base64.urlsafe_b64encode(os.urandom(32))  # only in memory; the tasks inherit it from their parent
 
 
 def _find_our_play() -> Play | None:

@@ -48,7 +48,7 @@ def _list_lookup_inputs(name: str) -> list[str] | None:
 
 
 def _list_inputs(variables: Variables, name: str) -> list[str] | None:
-    """Return the variables on which a variable may depend, also those that are not set; or None if that cannot be told."""
+    """Return the variables, set or not, on which a variable may depend; or None if they are unknown."""
     waiting, seen = [name], set()
     while waiting:
         if (word := waiting.pop()) in UNSHARED:
@@ -66,7 +66,7 @@ def _list_inputs(variables: Variables, name: str) -> list[str] | None:
 
 
 def _describe(value: Any) -> Any:
-    """Return what tells a value from others. Opening a vault takes long."""
+    """Return a value in a form to compare. A vault stays closed, because opening it takes long."""
     if isinstance(value, Mapping):
         return {key: _describe(item) for key, item in value.items()}
     if isinstance(value, (list, tuple)):
@@ -82,7 +82,7 @@ def _digest(variables: Variables, inputs: Iterable[str]) -> str:
 
 
 def _recall(known: list[Evaluation], variables: Variables, name: str, evaluate: Callable[[], Any]) -> Any:
-    """Return the value, and add to `known` what that has shown; or None if this machine shares no value."""
+    """Return the value, and record its evaluation in `known`; or None if this machine shares no value."""
     host = str(variables.get("inventory_hostname"))
     same = next((one for one in known if one.digest == _digest(variables, one.inputs)), None)
     if same is None:

@@ -103,7 +103,7 @@ class RoleVariables(Mapping[str, Any]):
         return self._templar.copy_with_new_env(available_variables={**self.all, **arguments}).evaluate_expression(call)
 
     def look_up_secrets(self, plugin: str, *terms: str, **options: Any) -> Any:
-        """The second engine's lookup(). Ansible would compile each variable on the way to the secrets, for each machine."""
+        """The second engine's lookup(). In each machine's task, Ansible would compile every variable on the way to the secrets."""
         if plugin == "ansible.builtin.vars":
             return self[terms[0]]
         # The filter default would hide the error in a user's value, and a generated password would replace the user's.
