@@ -132,7 +132,8 @@ class Log:
             if text == "\ufffd" and at_end and not (ended or self.number):
                 return  # the rest of this character is not written yet
             self.offset += piece["length"]
-            yield text
+            for start in range(0, len(text) or 1, PIECE):  # the reader copies each text several times
+                yield text[start : start + PIECE]
             if piece["length"] and not at_end:
                 continue
             if not self.number:
