@@ -5,3 +5,4 @@ minor_changes:
   - aurora job status - the new option ``--without-executor-data`` leaves the processes and packed files out of ``--write-json``.
   - aurora task logs - a large log is several times quicker, once ``site`` has upgraded the observers.
   - The client starts more quickly, and reads the certificate authorities only once.
+  - aurora job create - for a one-off job, it waits 3 seconds less for a ZooKeeper that it cannot reach.

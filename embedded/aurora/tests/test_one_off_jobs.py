@@ -9,6 +9,7 @@ import time
 import pytest
 import test_commands
 import test_many_jobs
+from kazoo.handlers.threading import KazooTimeoutError
 from test_commands import ok
 from test_many_jobs import service
 from test_releases import MIGRATE, WEB, end_migration, write_release
@@ -461,3 +462,17 @@ def test_added_instances_belong_to_the_same_run(shards, world, run, monkeypatch)
     ok(run("job", "add", "--wait-until=RUNNING", f"example/{LOAD}/0", 1))
     end_tasks(world, "TASK_FINISHED", range(7))
     ok(run("job", "create", f"example/{TOTAL}", "a.aurora"))
+
+
+def test_a_new_job_waits_only_briefly_for_an_absent_zookeeper(run, monkeypatch, tmp_path):
+    def refuse(_hosts, _login, wait):
+        waits.append(wait)
+        raise KazooTimeoutError
+
+    waits = []
+    monkeypatch.setattr("aurora.common.zookeeper.connect", refuse)
+    for module in ("commands.records", "deploy.run_store"):
+        monkeypatch.setattr(f"aurora.client.{module}.find_zookeeper", lambda _entry: ("zk:2181", "/aurora/scheduler"))
+    (tmp_path / "a.aurora").write_text(one_off()["a.aurora"])
+    code, _out, err = run("job", "create", f"example/{LOAD}", "a.aurora")
+    assert (code, "ZooKeeper at zk:2181 is not responding" in err, waits) == (0, True, [2])

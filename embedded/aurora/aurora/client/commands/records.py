@@ -15,6 +15,7 @@ from .launches import Launch
 MACHINES_CLUSTER = Path("/etc/aurora/clusters.json")
 CREDENTIALS = Path("/etc/aurora-cluster/credentials.json")
 PATIENCE = 5  # seconds; the command works without ZooKeeper too
+AFTER_CREATION = 2  # the same, when a scheduler has just taken the job: ZooKeeper works then, so waiting will not help
 
 
 def find_login(cluster: str) -> str:
@@ -25,19 +26,19 @@ def find_login(cluster: str) -> str:
     return ""
 
 
-def open_store(cluster: str, login: str = "") -> Any:
+def open_store(cluster: str, login: str = "", patience: int = PATIENCE) -> Any:
     """Return None if the settings name no ZooKeeper, as those of a team's member do not."""
     if not find_zookeeper(find_entry(cluster))[0]:
         return None
     from ..deploy.run_store import RunStore  # here, because kazoo takes long to load
 
-    return RunStore(cluster, login, PATIENCE)
+    return RunStore(cluster, login, patience)
 
 
-def read_record(cluster: str, path: str) -> dict[str, Any] | None:
+def read_record(cluster: str, path: str, patience: int = PATIENCE) -> dict[str, Any] | None:
     """Return None if there is no record, or it cannot be read."""
     try:
-        return store.read().get(path) if (store := open_store(cluster)) else None
+        return store.read().get(path) if (store := open_store(cluster, "", patience)) else None
     except Exit as error:
         tell(f"WARNING: {error}")
         return None
@@ -51,7 +52,7 @@ def renewing(launch: Launch) -> Iterator[None]:
     """
     command, job = launch.command, launch.command.loaded.data
     path = "/".join(command.job.values())
-    old = None if job["service"] else read_record(command.cluster, path)
+    old = None if job["service"] else read_record(command.cluster, path, AFTER_CREATION)
     if old is None or (old.get("end") == runs.FINISHED and old["instances"] >= job["instances"]):
         yield
         return
