@@ -105,6 +105,11 @@ def read_state(cluster):
     return {word for host in cluster.addresses for word in cluster.run_command(host, f"cat {STATE} 2>&-; :").split()}
 
 
+def read_journal(cluster):
+    """Return all starts and stops so far, each as `VERB UNIT MACHINE`."""
+    return (cluster.machines.directory / "cluster/journal").read_text().splitlines()
+
+
 def take_backup(cluster):
     """Return the options that restore the new backup."""
     write_state(cluster, "saved")

@@ -11,6 +11,7 @@ from layouts.interruptions import check_refusal, check_success
 from layouts.inventories import Layout
 from layouts.runs import Run
 
+HOLD = "1 End the tasks that must not start"
 TASK = {"id": "t", "job": "a/b/c", "instance": 0, "status": "PENDING", "created": 1, "updating": False}
 
 
@@ -26,9 +27,14 @@ def test_the_agents_start_after_the_tasks_are_held_back(cluster):
     file.write_text(json.dumps({**manifest, "unfinished_tasks": [TASK]}))
     check_refusal(cluster.play("restore", Run(), *options), "that no agent runs: a/b/c 0.")
 
-    said = check_success(cluster.play("restore", Run(), *options, "-e", "restore_start_unfinished=false"))
-    early = said.partition("Start the agent again")[2].partition("PLAY [Deploy the Aurora schedulers]")[0]
-    assert "changed: [" not in early.partition("TASK [")[0] + early.partition("PLAY [Deploy the Mesos agents]")[2]
+    interruptions.kill_before(cluster, HOLD, "restore", *options, "-e", "restore_start_unfinished=false")
+    last = {tuple(event.split()[1:]): event.split()[0] for event in interruptions.read_journal(cluster)}
+    assert {verb for (unit, _host), verb in last.items() if unit == "mesos-agent"} == {"stop"}
+    assert {verb for (unit, _host), verb in last.items() if unit == "aurora-scheduler"} == {"start"}
+
+    said = interruptions.follow_status(cluster, "restore")
+    early = said.partition("PLAY [Deploy the Mesos masters]")[2].partition("PLAY [Deploy the Aurora schedulers]")[0]
+    assert "changed: [" not in early.partition("PLAY [Deploy the Mesos agents]")[2]
     late = said.partition("End the tasks that must not start")[2].partition("PLAY [Deploy the Mesos agents]")[2]
     assert "changed: [" in late.partition("PLAY [")[0]
     assert "RESTORED" in late

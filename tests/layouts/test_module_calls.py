@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import itertools
 import json
 from collections.abc import Iterator
 from pathlib import Path
@@ -10,6 +11,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.role_defaults import default
 from deb_files import make_deb
+from layouts import interruptions
 from layouts.inventories import Layout
 from layouts.pretend import Machines
 from layouts.runs import Run
@@ -31,6 +33,11 @@ PACKAGES = {
 }
 FIRST_CALLS, UNCHANGED_CALLS = 70, 14
 OPERATION_CALLS = {"plan": 6, "status": 12, "site": 8, "backup": 27}
+# From a restore's stop to the schedulers' start. The commands are the stop and two swaps.
+GAP_CALLS = [
+    *(("command", 9), ("component_files", 3), ("component_service", 3), ("component_health", 3)),
+    *(("zookeeper_acl", 3), ("election_znodes_absent", 3), ("component_service", 3)),
+]
 
 
 @pytest.fixture
@@ -79,3 +86,20 @@ def test_three_machines_with_all_components(cluster) -> None:
         assert done.returncode == 0, done.stdout[-3000:] + done.stderr
         counted[playbook] = cluster.machines.count_module_calls()
     assert {playbook: calls.total() for playbook, calls in counted.items()} == OPERATION_CALLS, counted
+
+
+@pytest.mark.operation
+@pytest.mark.parametrize("cluster", [Layout("three of each", security="tls")], indirect=True, ids=str)
+def test_a_restore_starts_unchanged_members_before_it_checks_them(cluster) -> None:
+    assert cluster.play("site", Run()).returncode == 0
+    options = interruptions.take_backup(cluster)
+    earlier = len(interruptions.read_journal(cluster))
+    said = interruptions.check_success(cluster.play("restore", Run(), *options))
+
+    modules = (cluster.machines.directory / "cluster/modules").read_text().split()
+    calls = [(name, len(list(same))) for name, same in itertools.groupby(modules)]
+    end = calls.index(("election_znodes_absent", 3)) + 2
+    assert calls[end - len(GAP_CALLS) : end] == GAP_CALLS, calls
+    assert said.partition("Start the unchanged masters and schedulers")[2].partition("TASK [")[0].count("changed") == 3
+    events = interruptions.read_journal(cluster)[earlier:]
+    assert [event.split()[0] for event in events] == ["stop"] * 12 + ["start"] * 12

@@ -40,7 +40,8 @@ def test_a_disk_without_room_ends_the_run_before_the_stop(empty_network, request
     assert interruptions.read_state(cluster) == {"later"}
 
     cluster.run_command("two", f"rm {DATA}/version-2/large")
-    said = check_success(cluster.play("restore", Run(), *options))
+    check_success(cluster.play("restore", Run(), *options))
     assert interruptions.read_state(cluster) == {"saved"}
     assert "replaced-by" not in "".join(describe(cluster))
-    assert "changed: [" in said.partition("Start the agent again")[2].partition("TASK [")[0]
+    started = [event.split()[1] for event in interruptions.read_journal(cluster)[-12:]]
+    assert sorted(started[:6]) == ["mesos-agent"] * 3 + ["zookeeper"] * 3

@@ -36,7 +36,11 @@ STRETCHES = {
     "restore": [
         [("Stop the daemons on", 1), ("Move the state aside", 1)],
         [("Move the state aside", 2), ("Record that the members have their state", 1)],
-        [("Gather facts about the member again", 1), ("Write the configuration", 1)],
+        [
+            ("Start the unchanged ZooKeeper servers and agents", 1),
+            ("Take the stopped daemons out", 1),
+            ("Write the configuration", 1),
+        ],
         [("Write the configuration", 2), ("Write the configuration", 3)],
         [("Write the configuration", 4), ("Find the leading master", 1)],
     ],

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.aurora.cluster.plugins.module_utils._components import ENSEMBLES
+from ansible_collections.aurora.cluster.plugins.module_utils._components import COMPONENTS, ENSEMBLES
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import resize, states
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.histories import may_differ
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.last_copy import find_danger
@@ -28,6 +28,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.recovery_term
     Request,
     explain_lost_majority,
 )
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.rows import SAME
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.turns import is_healthy
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.ways_out import CHOOSE_HISTORY
 
@@ -180,6 +181,20 @@ def _list_unchanged_agents(looks: dict[str, Looks]) -> list[str]:
     ]
 
 
+def _list_unchanged_units(looks: dict[str, Looks], groups: Groups) -> dict[str, list[str]]:
+    """Return the ensembles' units of each host, if all members serve and would start again just as they are. Otherwise return none."""
+    units: dict[str, list[str]] = {}
+    for component in ENSEMBLES:
+        for host in groups.get(component, []):
+            seen = looks[component].get(host)
+            if not seen or not is_healthy(seen) or not seen["state"] or get_history(seen).damaged:
+                return {}
+            if states.member_row(component, host, seen, True, "").state != SAME:
+                return {}
+            units.setdefault(host, []).append(COMPONENTS[component].units[0])
+    return units
+
+
 def plan_restore(looks: dict[str, Looks], groups: Groups, request: Request) -> Recovery:
     recovery = Recovery(refusals=_check_gone(looks, groups, request))
     if recovery.refusals:
@@ -216,4 +231,8 @@ def plan_restore(looks: dict[str, Looks], groups: Groups, request: Request) -> R
                 recovery.refusals.append(f"{component}: {obstacle}")
         recovery.costs += _describe_memory(looks)
         recovery.unchanged_agents = [] if request.new_secrets else _list_unchanged_agents(looks)
+        is_whole = not recovery.lost and not recovery.sources and not any(recovery.set_aside.values())
+        # An older registry may lack agents. They must register before a scheduler asks for their tasks.
+        if is_whole and not request.new_secrets and "mesos_master" not in request.components:
+            recovery.unchanged_units = _list_unchanged_units(looks, groups)
     return recovery
