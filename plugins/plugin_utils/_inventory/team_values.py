@@ -20,10 +20,9 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.shared i
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.templates import find_templates
 
 TEAMS = ("aurora_cluster_job_roles", "aurora_cluster_logins")
-# With these words a template can read what it does not name, or what differs on each machine.
-UNSHARED = frozenset(
-    ["inventory_hostname", "hostvars", "vars", "varnames", "template", "config", "include", "import", "extends"]
-)
+# With these a template reads what differs on each machine, or variables that it does not name.
+UNSHARED = re.compile(r"\b(inventory_hostname|hostvars|vars)\b|\{%\W*(include|import|from|extends)\b|^#jinja2:")
+UNSHARED_LOOKUPS = ("", "config", "template", "varnames")  # the first has its name from a variable
 LOOKUP = re.compile(r"""\b(?:lookup|query|q)\b(?:\(\s*["']([\w.]+)["']\s*[,)])?""")
 MOST_VALUES = 8  # with more, the machines' variables differ too much for a search to pay
 
@@ -39,8 +38,8 @@ class Evaluation:
 
 
 def _list_lookup_inputs(name: str) -> list[str] | None:
-    """Return the variables that a lookup reads by itself, or None if there is no such lookup."""
-    if not name or (plugin := lookup_loader.get(name, class_only=True)) is None:
+    """Return the variables that a lookup reads by itself, or None if they are unknown."""
+    if name.rpartition(".")[2] in UNSHARED_LOOKUPS or (plugin := lookup_loader.get(name, class_only=True)) is None:
         return None
     options = constants.config.get_configuration_definitions("lookup", plugin._load_name).values()
     declared = [variable["name"] for option in options for variable in option.get("vars", [])]
@@ -51,12 +50,12 @@ def _list_inputs(variables: Variables, name: str) -> list[str] | None:
     """Return the variables, set or not, on which a variable may depend; or None if they are unknown."""
     waiting, seen = [name], set()
     while waiting:
-        if (word := waiting.pop()) in UNSHARED:
-            return None
-        if word in seen:
+        if (word := waiting.pop()) in seen:
             continue
         seen.add(word)
         for text in find_templates(variables.get(word)):
+            if UNSHARED.search(text):
+                return None
             waiting += re.findall(r"\w+", text)
             for lookup in LOOKUP.findall(text):
                 if (inputs := _list_lookup_inputs(lookup)) is None:

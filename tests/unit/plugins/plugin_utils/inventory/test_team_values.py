@@ -65,7 +65,7 @@ def run(monkeypatch, tmp_path):
 @every_reader
 @pytest.mark.parametrize("count", [3, 30])
 def test_two_machines_evaluate_for_all(run, tmp_path, reader, count):
-    secret = f"{{{{ lookup('pipe', 'echo >>{tmp_path}/notes; echo hush') }}}}"
+    secret = f"{{{{ lookup('pipe', 'echo >>{tmp_path}/notes; echo hush # config') }}}}"
     assert run.ask(secret, [{"rack": number} for number in range(count)], reader) == ["hush"] * count
     assert (tmp_path / "notes").read_text() == "\n\n"
 
