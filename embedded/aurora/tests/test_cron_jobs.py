@@ -5,6 +5,7 @@ import datetime
 from types import SimpleNamespace
 
 import pytest
+from ansible_collections.aurora.cluster.plugins.module_utils._look.secret_marks import UNFINISHED
 from aurora.scheduler import calls, cron, hiding, pages
 from served import refusal
 from test_quotas import make_cron, make_job, ok
@@ -85,6 +86,21 @@ def test_a_new_leader_starts_a_run_that_has_just_become_due_once(server, clock, 
         server.turn()
         assert list_states(server) == states
     cron.check_runs(server.scheduler.store.tables["runs"]["www-data/prod/night"], "www-data/prod/night")
+
+
+def test_a_restore_repeats_no_run(server, clock, monkeypatch, tmp_path):
+    assert UNFINISHED["restore"] == cron.RESTORE_RECORD
+    ok(server.call("scheduleCronJob", description=make_cron(schedule="*/5 * * * *")))
+    clock.now += 301
+    with monkeypatch.context() as restoring:
+        restoring.setattr(cron, "RESTORE_RECORD", tmp_path)
+        server.scheduler.crons = cron.Crons(server.scheduler)
+    server.scheduler.crons = cron.Crons(server.scheduler)  # nor does the next leader
+    server.turn()
+    assert list_states(server) == []
+    clock.now += 300
+    server.turn()
+    assert list_states(server) == ["RUNNING"]
 
 
 @pytest.mark.parametrize(("behind", "new_leader"), [(5, True), (89, True), (89, False)])

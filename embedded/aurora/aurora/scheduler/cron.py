@@ -6,6 +6,7 @@ A new leader starts the runs that were waiting, or that became due just before. 
 
 import datetime
 import logging
+import os
 import re
 import time
 import zoneinfo
@@ -22,6 +23,7 @@ log = logging.getLogger("cron")
 POLICIES = ("KILL_EXISTING", "CANCEL_NEW")
 TEMPLATE = {"key": KEY, "taskConfig": dict, "instanceCount": int, "cronSchedule": str, "cronCollisionPolicy": str}
 LATEST_START = 60  # seconds for which a new leader still starts a run that was due
+RESTORE_RECORD = "/etc/aurora-cluster/unfinished-restore"  # exists while the playbook restore runs
 
 
 def check(template: Fields, path: str) -> None:
@@ -75,7 +77,10 @@ class Crons:
         self.waiting: dict[str, Fields] = {}  # path -> the template of a run that waits for the end of the run before
         self.last_tick = time.time()
         for path in self.known:
-            self.resume_runs(path)
+            if os.path.exists(RESTORE_RECORD):  # a run that was due or waiting may have run since the backup
+                self.plan_run(path)
+            else:
+                self.resume_runs(path)
 
     def resume_runs(self, path: str) -> None:
         """Continue from the stored plan, which another leader or another clock has made."""

@@ -26,9 +26,8 @@ from .terminal import make_safe
 
 PAUSE = 0.5  # seconds between two requests for news
 PENDING_LIMIT = 120  # seconds
-PRODUCTION_LIMIT = (
-    360  # seconds; with its own defaults, upstream preempts after up to four minutes, and victims must stop
-)
+# With its own defaults, upstream preempts for a task after three to four minutes, and its victims must stop.
+PRODUCTION_LIMIT = 360  # seconds
 LAST_OUTPUT = 30  # seconds that a silent observer has after the task's end
 # After these states, the scheduler starts another task, unless somebody has asked it to kill this one.
 INTERRUPTIONS = ("DRAINING", "RESTARTING", "PREEMPTING", "LOST", "KILLED")
