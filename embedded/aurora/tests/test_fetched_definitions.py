@@ -1,12 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """How often the clients fetch a job's definition, which may hold packed files."""
 
+import http.client
 import json
+import time
+import types
 
 import pytest
 from aurora.protocol import wire
 from test_commands import ok, run, world  # noqa: F401 - fixtures
 from test_many_jobs import many, service  # noqa: F401
+from test_scheduler import report
 
 WEB, LOAD = "www-data/prod/web", "www-data/prod/load"
 
@@ -100,3 +104,40 @@ def test_after_fetches_one_definition_of_the_awaited_job(many, world, run, answe
     answers.clear()
     code, _out, err = run("job", "create", f"example/{WEB}", "a.aurora")
     assert (code, "WARNING" in err, answers.count_copies("echo LOAD")) == (0, False, 1)
+
+
+@pytest.mark.parametrize("is_long", [False, True])
+def test_a_task_without_an_executor_keeps_no_job_from_being_planned(many, run, aurora, monkeypatch, is_long):  # noqa: F811
+    """Upstream then answers getTasksWithoutConfigs with HTTP 500, or breaks off an answer that it has begun to send."""
+    many.texts = {"a.aurora": service("web", command="echo WEB")}
+    many.apply()
+    send, waits = aurora.client.Api.send, []
+
+    def fail(api, name, body):
+        if name != "getTasksWithoutConfigs":
+            return send(api, name, body)
+        waits.append(name)
+        assert len(waits) < 10, "it never succeeds"
+        if is_long:
+            raise http.client.IncompleteRead(b"")
+        return api.read(name, 500, b"", False)
+
+    monkeypatch.setattr(aurora.client.Api, "send", fail)
+    assert many.states() == {WEB: "same"}
+    out = ok(run("job", "status", f"example/{WEB}", "--write-json", "--without-executor-data"))
+    assert (len(json.loads(out)[0]["active"]), "echo WEB" in out) == (2, False)
+
+
+def test_a_killed_run_has_not_finished_because_a_clock_was_behind(many, world, run, monkeypatch):  # noqa: F811
+    """By its times, the second run then begins within the first."""
+    many.texts = {"a.aurora": one_off("echo OLD", 1)}
+    many.apply()
+    now, clock = time.time(), types.SimpleNamespace(monotonic=time.monotonic)
+    monkeypatch.setattr("aurora.scheduler.scheduler.time", clock)
+    clock.time = lambda: now + 600
+    report(world.scheduler, "TASK_FINISHED", "RUNNING")
+    clock.time = lambda: now + 590
+    many.texts = {"a.aurora": one_off("echo NEW", 1)}
+    many.apply()
+    ok(run("job", "killall", f"example/{LOAD}"))
+    assert many.plan() == {LOAD: ("create", "previously ran with different settings")}

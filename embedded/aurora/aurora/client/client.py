@@ -38,6 +38,10 @@ class Unreached(ConnectionRefusedError):
     """No scheduler has taken the call."""
 
 
+class Crashed(ConnectionResetError):
+    """The scheduler has answered with HTTP 500."""
+
+
 def is_near_quota(reason: str) -> bool:
     """Return whether a refusal shows an excess of 0.00 cores, or two amounts that differ only by a rounding error."""
     numbers = sorted(map(float, re.findall(r"\d+\.\d+", reason)))
@@ -101,6 +105,8 @@ class Api:
                     return response
                 reason = f"Scheduler {self.url} is not ready: {words(response)}"
             except (OSError, http.client.HTTPException) as error:
+                if name == "getTasksWithoutConfigs" and isinstance(error, (Crashed, http.client.IncompleteRead)):
+                    return self.request_whole_tasks(arguments["query"])
                 reason = str(error) if isinstance(error, ConnectionRefusedError) else f"Scheduler {self.url}: {error}"
                 if not isinstance(error, ConnectionRefusedError) and not name.startswith(REPEATABLE):
                     text = (
@@ -118,6 +124,13 @@ class Api:
                 tell(f"{reason}; retrying for up to {limit} s")
             self.url, attempts, told = None, attempts + 1, reason
             time.sleep(min(attempts, LONGEST_PAUSE))
+
+    def request_whole_tasks(self, query: dict[str, Any]) -> dict[str, Any]:
+        """Stand in for getTasksWithoutConfigs. Upstream fails in that call if one task is a container without an executor."""
+        response = self.request("getTasksStatus", query=query)
+        for task in content(response).get("tasks", []):
+            task["assignedTask"]["task"].get("executorConfig", {}).pop("data", None)
+        return response
 
     def recognise(self, response: dict[str, Any]) -> None:
         """Tell of a scheduler that says it is another cluster's: a name may mean another machine here than in its cluster."""
@@ -193,7 +206,7 @@ class Api:
         if status == 503:
             raise Unreached(f"Scheduler {self.url}: {text if len(text) < 100 else 'not ready'}")
         if status >= 500:
-            raise ConnectionResetError(f"request failed with HTTP {status}")
+            raise (Crashed if status == 500 else ConnectionResetError)(f"request failed with HTTP {status}")
         try:
             message = wire.unpack(data)
         except wire.Malformed:

@@ -27,6 +27,9 @@ def choose_samples(history: list[Task]) -> dict[str, str]:
     """Return task -> the newest task that is known to have the same definition. Only services are updated within a run."""
     known, samples = {*map(id_of, history)}, dict[str, str]()
     for run in split_runs(history):
+        launched = [instance_of(task) for task in run if not task.get("ancestorId")]
+        if len(launched) > len({*launched}):  # two runs look like one if a clock was behind
+            continue
         # A retry whose ancestor is pruned may belong to another run.
         if not any(is_service(task) or (task.get("ancestorId") or id_of(task)) not in known for task in run):
             samples |= dict.fromkeys(map(id_of, run), id_of(run[-1]))
