@@ -38,8 +38,6 @@ LONG = (
 )
 LONG_TIMEOUT = 3 * 3600
 
-resolve = functools.cache(Path.resolve)
-
 
 @functools.cache
 def can_mount() -> bool:
@@ -52,26 +50,27 @@ def is_prepared() -> bool:
     return can_mount() and (ROOT / ".cache/promtool").exists()
 
 
-def is_below(item: pytest.Item, directory: str) -> bool:
-    return resolve(item.path).is_relative_to(ROOT / directory)
+@functools.cache  # without it, this is most of the time of a collection
+def is_below(path: Path, directory: str) -> bool:
+    return path.resolve().is_relative_to(ROOT / directory)
 
 
 def belongs_to_plays(item: pytest.Item) -> bool:
     markers = {marker.name for marker in item.iter_markers()}
-    if markers & {"system", "smoke"} or not is_below(item, "tests/unit"):
+    if markers & {"system", "smoke"} or not is_below(item.path, "tests/unit"):
         return False
-    return bool(markers & {"ansible", "slow"}) or any(is_below(item, directory) for directory in CLOUDS)
+    return bool(markers & {"ansible", "slow"}) or any(is_below(item.path, directory) for directory in CLOUDS)
 
 
 def is_long(item: pytest.Item) -> bool:
-    if item.get_closest_marker("operation") or (item.get_closest_marker("slow") and is_below(item, "embedded")):
+    if item.get_closest_marker("operation") or (item.get_closest_marker("slow") and is_below(item.path, "embedded")):
         return True
-    return any(is_below(item, directory) for directory in LONG)
+    return any(is_below(item.path, directory) for directory in LONG)
 
 
 def is_in_core(item: pytest.Item) -> bool:
     is_main_file = item.path.name == f"test_{item.path.parent.name}.py"
-    if not is_main_file and any(is_below(item, directory) for directory in CLOUDS):
+    if not is_main_file and any(is_below(item.path, directory) for directory in CLOUDS):
         return False
     return not (item.get_closest_marker("beyond_core") or item.get_closest_marker("operation"))
 
@@ -97,8 +96,8 @@ def pytest_collection_modifyitems(config, items):
         items[:] = [item for item in items if is_in_core(item)]
     demanded = config.option.markexpr.startswith("system")
     for item in items:
-        in_directory = any(is_below(item, directory) for directory in DIRECTORIES)
-        if in_directory or (is_below(item, "embedded") and FIXTURES.intersection(item.fixturenames)):
+        in_directory = any(is_below(item.path, directory) for directory in DIRECTORIES)
+        if in_directory or (is_below(item.path, "embedded") and FIXTURES.intersection(item.fixturenames)):
             item.add_marker("system")
         if is_long(item):
             item.add_marker(pytest.mark.timeout(LONG_TIMEOUT))
