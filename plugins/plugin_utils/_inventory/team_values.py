@@ -41,9 +41,11 @@ def _list_lookup_inputs(name: str) -> list[str] | None:
     """Return the variables that a lookup reads by itself, or None if they are unknown."""
     if name.rpartition(".")[2] in UNSHARED_LOOKUPS or (plugin := lookup_loader.get(name, class_only=True)) is None:
         return None
+    if not plugin.ansible_name.startswith("ansible.builtin."):  # it may read any variable, as merge_variables does
+        return list(plugin.VARIABLES) if hasattr(plugin, "VARIABLES") else None
     options = constants.config.get_configuration_definitions("lookup", plugin._load_name).values()
     declared = [variable["name"] for option in options for variable in option.get("vars", [])]
-    return [*declared, *getattr(plugin, "VARIABLES", ["ansible_search_path"])]
+    return [*declared, "ansible_search_path"]
 
 
 def _list_inputs(variables: Variables, name: str) -> list[str] | None:

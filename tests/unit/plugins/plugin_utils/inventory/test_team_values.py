@@ -11,6 +11,7 @@ import pytest
 from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.vault import EncryptedString, VaultLib, VaultSecret, VaultSecretsContext
+from ansible.plugins.loader import lookup_loader
 from ansible.template import Templar, trust_as_template
 from ansible.vars.hostvars import HostVarsVars
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import shared
@@ -103,6 +104,31 @@ def test_what_a_lookup_reads_by_itself_counts(run, tmp_path):
     (tmp_path / "secret.j2").write_text("{{ far }}")
     machines = [{"far": name} for name in ("same", "same", "own")]
     assert run.ask(f"{{{{ lookup('template', '{tmp_path}/secret.j2') }}}}", machines) == ["same", "same", "own"]
+
+
+USERS_LOOKUP = """
+from ansible.plugins.lookup import LookupBase
+
+class LookupModule(LookupBase):
+    def run(self, terms, variables=None, **options):
+        return [variables["far"]]
+"""
+
+
+@every_reader
+def test_a_users_lookup_may_read_any_variable(run, tmp_path, reader):
+    (tmp_path / "merged.py").write_text(USERS_LOOKUP)
+    lookup_loader.add_directory(str(tmp_path))
+    machines = [{"far": name} for name in ("same", "same", "own")]
+    assert run.ask("{{ lookup('merged') }}", machines, reader) == ["same", "same", "own"]
+
+
+def test_a_brought_file_is_shared(run, tmp_path):
+    secret = f"{{{{ lookup('aurora.cluster.brought_file', '{tmp_path}/key') }}}}"
+    (tmp_path / "key").write_text("first")
+    run.ask(secret)
+    (tmp_path / "key").unlink()
+    assert run.ask(secret) == ["first"] * 3
 
 
 @every_reader
