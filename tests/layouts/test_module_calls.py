@@ -101,5 +101,6 @@ def test_a_restore_starts_unchanged_members_before_it_checks_them(cluster) -> No
     end = calls.index(("election_znodes_absent", 3)) + 2
     assert calls[end - len(GAP_CALLS) : end] == GAP_CALLS, calls
     assert said.partition("Start the unchanged masters and schedulers")[2].partition("TASK [")[0].count("changed") == 3
+    assert said.index("Add the newer records") < said.index("Start the unchanged masters and schedulers")
     events = interruptions.read_journal(cluster)[earlier:]
     assert [event.split()[0] for event in events] == ["stop"] * 12 + ["start"] * 12

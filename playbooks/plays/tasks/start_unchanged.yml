@@ -12,6 +12,10 @@
         rolespec_validate: false
       when: "'zookeeper' in group_names"
 
+    # Before a scheduler serves, because the rollout may take long, or fail.
+    - name: Keep the newer records of one-off jobs
+      ansible.builtin.import_tasks: keep_records.yml
+
     # On all machines before any start, because a new leader could otherwise wait for a dead replica.
     - name: Take the stopped daemons out of their elections
       aurora.cluster.election_znodes_absent:
