@@ -3,6 +3,10 @@
 - name: Deploy ZooKeeper
   ansible.builtin.import_playbook: deploy_zookeeper.yml
 
+- name: Keep the newer records of one-off jobs
+  ansible.builtin.import_playbook: keep_records.yml
+  when: _run_keeps_records | default(false)
+
 - name: Deploy the Mesos masters
   ansible.builtin.import_playbook: deploy_masters.yml
 

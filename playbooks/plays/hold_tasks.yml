@@ -53,13 +53,3 @@
 - name: Start the agents that have waited
   ansible.builtin.import_playbook: deploy_agents.yml
   when: __aurora_cluster_restore.work.watched | length > 0
-
-- name: Keep the newer records of one-off jobs
-  hosts: aurora_cluster
-  gather_facts: false
-  strategy: ansible.builtin.linear
-  any_errors_fatal: true
-  become: true
-  tasks:
-    - name: Keep the newer records of one-off jobs
-      ansible.builtin.import_tasks: tasks/keep_records.yml

@@ -33,6 +33,7 @@ def test_the_agents_start_after_the_tasks_are_held_back(cluster):
     assert {verb for (unit, _host), verb in last.items() if unit == "aurora-scheduler"} == {"start"}
 
     said = interruptions.follow_status(cluster, "restore")
+    assert said.rindex("Add the newer records") < said.index("PLAY [Deploy the Aurora schedulers]")
     early = said.partition("PLAY [Deploy the Mesos masters]")[2].partition("PLAY [Deploy the Aurora schedulers]")[0]
     assert "changed: [" not in early.partition("PLAY [Deploy the Mesos agents]")[2]
     late = said.partition("End the tasks that must not start")[2].partition("PLAY [Deploy the Mesos agents]")[2]
