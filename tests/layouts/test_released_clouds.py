@@ -74,6 +74,7 @@ def run_task(project, task):
     assert result["changed"]
 
 
+@pytest.mark.beyond_core
 def test_the_module_cloudstack_instances(project, at_cloudstack):
     create, remove_one, remove_all = load_sample("plugins/modules/cloudstack_instances.yml", ZONE)
 
@@ -92,6 +93,7 @@ def test_the_module_cloudstack_instances(project, at_cloudstack):
     assert list_names() == empty
 
 
+@pytest.mark.beyond_core
 def test_the_module_exoscale_instances(project, at_exoscale):
     create, remove_one, remove_all = load_sample("plugins/modules/exoscale_instances.yml")
 

@@ -63,6 +63,7 @@ def test_the_inventory_and_the_settings_of_the_readme(make_project):
     assert re.search(r"(?m)^192\.0\.2\.11\s+node1$", project.run_command("node2", "cat /etc/hosts"))
 
 
+@pytest.mark.beyond_core
 def test_the_play_of_plain_roles_and_then_the_imported_playbook(make_project):
     project = make_project(**NODES)
     project.add_packages("inventories/packages")

@@ -92,6 +92,7 @@ def test_a_hidden_job_is_not_deployed(run, world, tmp_path):
     assert [task["status"] for task in run(state="absent", content=None, check=True)["tasks"]] == ["RUNNING"] * 2
 
 
+@pytest.mark.beyond_core
 def test_life_of_a_job(run):
     assert run(check=True)["changed"] is True
     assert run(state="absent", content=None)["changed"] is False

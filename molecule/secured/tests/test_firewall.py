@@ -73,6 +73,7 @@ except TimeoutError:
         machine.check_output("ip address del %s/24 dev %s", stranger, device)
 
 
+@pytest.mark.beyond_core
 def test_a_new_machine_is_allowed_by_a_machine_outside_the_run(tmp_path):
     """As hosts.yml does under --limit."""
     playbooks = USER.home / ".ansible/collections/ansible_collections/aurora/cluster/playbooks"
@@ -96,6 +97,7 @@ def test_a_new_machine_is_allowed_by_a_machine_outside_the_run(tmp_path):
         machine.check_output(f"mv /root/rules {file} && nft --file {file}")
 
 
+@pytest.mark.beyond_core
 def test_a_network_that_leaves_out_the_controller_is_refused():
     run = CLUSTER.play("aurora.cluster.firewall", variables={"firewall_admin_cidrs": ["192.0.2.0/24"]})
     assert (run.status != 0, run.changes) == (True, {}), run.said

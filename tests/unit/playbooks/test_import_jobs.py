@@ -12,7 +12,7 @@ import pytest
 from doubles.aurora import Scheduler, serving
 from run_ansible import run_ansible
 
-pytestmark = pytest.mark.ansible
+pytestmark = [pytest.mark.ansible, pytest.mark.beyond_core]
 
 ROOT = Path(__file__).parents[3]
 

@@ -14,7 +14,7 @@ import yaml
 from doubles.aurora import Scheduler, serving
 from run_ansible import run_ansible
 
-pytestmark = pytest.mark.ansible
+pytestmark = [pytest.mark.ansible, pytest.mark.beyond_core]
 
 ROOT = Path(__file__).parents[3]
 NAMES = ["scheduler-backup-2026-12-22-10-00", "scheduler-backup-2026-12-23-10-00"]

@@ -15,7 +15,7 @@ from run_ansible import run_ansible
 ROOT = Path(__file__).parents[3]
 BEFORE = b"127.0.0.1 localhost\n# caf\xe9\n"
 needs_namespaces = pytest.mark.system
-pytestmark = [needs_namespaces, pytest.mark.ansible]
+pytestmark = [needs_namespaces, pytest.mark.ansible, pytest.mark.beyond_core]
 ZK1 = {"ansible_connection": "local", "ansible_host": "198.51.100.1", "cluster_address": "10.0.0.1"}
 ZK2 = {"ansible_host": "198.51.100.2", "cluster_address": "10.0.0.2"}
 

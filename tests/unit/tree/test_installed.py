@@ -55,6 +55,7 @@ def test_an_inventory_asks_its_cloud(user, cloud):
     assert "@all:" in said
 
 
+@pytest.mark.beyond_core
 def test_packages_are_made_in_the_present_directory_and_only_once(user):
     packages = user.project / "packages"
     user.run("install", "-D", "/dev/null", packages / "aurora_tools-0.22.0+embedded13-py3-none-any.whl")  # it must go
