@@ -53,7 +53,8 @@ class Project:
         return said
 
     def list_named(self, said):
-        return set(re.findall(rf"{self.secrets}/(\S+)", said.partition("This run has changed:")[2].partition("PLAY")[0]))
+        listed = said.partition("This run has changed:")[2].partition("PLAY")[0]
+        return set(re.findall(rf"{self.secrets}/(\S+)", listed))
 
 
 @pytest.fixture
