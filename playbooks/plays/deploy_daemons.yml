@@ -4,7 +4,7 @@
   ansible.builtin.import_playbook: deploy_zookeeper.yml
 
 - name: Keep the newer records of one-off jobs
-  ansible.builtin.import_playbook: keep_records.yml
+  ansible.builtin.import_playbook: restore_records.yml
   when: _run_keeps_records | default(false)
 
 - name: Deploy the Mesos masters
