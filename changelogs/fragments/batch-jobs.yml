@@ -1,20 +1,21 @@
 ---
 breaking_changes:
   - >-
-    ``after`` needs a result of every instance, so that a second step no longer runs on two of six shards.
+    Jobs - ``after`` needs a result of every instance, so that a second step no longer runs on two of six shards.
     The client and ``aurora_job`` refuse, and name the missing instances.
     The scheduler prunes a large batch after an hour. If you know that it has finished, add ``--allow-missing-results``, or ``allow_missing_results: true``.
   - >-
-    ``cron start``, ``job add`` and ``job restart`` refuse ``--bind``, unless ``--config`` gives the stored job with these values.
+    Jobs - ``cron start``, ``job add`` and ``job restart`` refuse ``--bind``, unless ``--config`` gives the stored job with these values.
     They ignored it, so a backfill ran the wrong day.
     For a backfill, create a one-off job for each day, as ``docs/batch.md`` shows. To change a service, run ``update start``. Otherwise leave out ``--bind``.
   - >-
-    ``cron schedule`` obeys ``after`` as ``job create`` does, and refuses an ``after`` that names a cron job, because nothing would order their runs.
+    Jobs - ``cron schedule`` obeys ``after`` as ``job create`` does, and refuses an ``after`` that names a cron job, because nothing would order their runs.
     Make both steps processes of one ``SequentialTask``, or start them from one script, as ``docs/batch.md`` shows.
   - >-
-    The client refuses ``--skip-hooks`` for a job with hooks, which ran anyway. Leave the option out, or set ``enable_hooks=False`` in the job.
+    Jobs - the client refuses ``--skip-hooks`` for a job with hooks, so that no hook runs against your wish.
+    Leave the option out, or set ``enable_hooks=False`` in the job.
   - >-
-    ``aurora_job`` counts every end of a service's task as a crash, as the client does, so that it notices a program that exits with 0 after its start.
+    Jobs - ``aurora_job`` counts every end of a service's task as a crash, as the client does, so that it notices a program that exits with 0 after its start.
     If a service is meant to exit within a minute and start again, set ``wait: false``.
 bugfixes:
   - >-

@@ -1,7 +1,8 @@
 ---
 breaking_changes:
   - >-
-    In a secured cluster, only the cluster's logins can add nodes to ZooKeeper's root node, and nobody can change its permissions.
+    Clusters with passwords - only the cluster's logins can add nodes to ZooKeeper's root node, and nobody can change its permissions.
+    So nobody without a login can store data there, or lock the daemons out.
     If others already have nodes there, it stays open, and ``audit`` names them and fails.
     For Marathon, Kafka or a second cluster, set ``zookeeper_open_root: true``. An inventory without masters, and an external ZooKeeper, stay as they are.
 security_fixes:

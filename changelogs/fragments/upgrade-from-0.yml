@@ -1,7 +1,8 @@
 ---
 breaking_changes:
   - >-
-    A running cluster of 0.x must first be upgraded to 2.0.1, with a complete run of ``site``. Clusters of 1.0.0 and later upgrade directly, and
+    Upgrade from 0.x - a running cluster must first be upgraded to 2.0.1, with a complete run of ``site``. Clusters of 1.0.0 and later upgrade directly, and
     the jobs, secrets and backups of 0.x still open. In return, a run no longer changes the owner or mode of an existing parent directory.
   - >-
-    The lookup ``secrets`` no longer returns ``former_identity``, which only clusters of 0.2.0 needed. Use ``identity``.
+    Upgrade from 0.x - the lookup ``secrets`` no longer returns ``former_identity``, which only clusters of 0.2.0 needed.
+    So an authority has one name. Use ``identity``.
