@@ -13,7 +13,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._aurora_api import 
 from ansible_collections.aurora.cluster.plugins.module_utils._aurora_api.replies import (
     Absent,
     Declined,
-    content,
+    get_result,
     read_reply,
 )
 from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import Refused, fetch
@@ -32,7 +32,7 @@ MEMBER = {
 
 def ask(host: str, port: int, call: str, arguments: dict, proxy_port: int | None = None) -> dict:
     """Return the result of a call to one scheduler, or {} if the reply has no result. Raises the same errors as answer_to."""
-    return content(answer_to(host, port, call, arguments, proxy_port))
+    return get_result(lambda name: answer_to(host, port, name, arguments, proxy_port), call)
 
 
 def answer_to(host: str, port: int, call: str, arguments: dict, proxy_port: int | None = None) -> dict:

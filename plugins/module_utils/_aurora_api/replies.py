@@ -4,7 +4,9 @@
 
 from __future__ import annotations
 
+import http.client
 import re
+from collections.abc import Callable
 from typing import Any
 
 from . import wire
@@ -20,6 +22,10 @@ class Absent(Exception):
 
 class Declined(Exception):
     """The leading scheduler rejected the call; the message is the scheduler's own."""
+
+
+class Crashed(Declined):
+    """The scheduler has answered with HTTP 500."""
 
 
 def is_ok(response: Response) -> bool:
@@ -51,7 +57,7 @@ def read_reply(scheduler: str, status: int, body: bytes) -> Response:
     if status in NOT_LEADING:
         raise Absent(f"{scheduler} {NOT_LEADING[status]}")
     if status != 200:
-        raise Declined(f"{scheduler} returned HTTP {status} at /api")
+        raise (Crashed if status == 500 else Declined)(f"{scheduler} returned HTTP {status} at /api")
     values = wire.unpack(body, wire.JSON).values
     response: Response = values.get("success", {"details": [values]})  # an exception of Thrift has only a message
     if is_transient(response):
@@ -59,3 +65,17 @@ def read_reply(scheduler: str, status: int, body: bytes) -> Response:
     if not is_ok(response):
         raise Declined(refusal(response))
     return response
+
+
+def get_result(send: Callable[[str], Response], call: str) -> dict[str, Any]:
+    """Return the result of send(call). Upstream fails in getTasksWithoutConfigs if one task is a container without an executor."""
+    crashes = (Crashed, wire.Malformed, http.client.IncompleteRead)  # a long answer breaks off
+    try:
+        return content(send(call))
+    except (OSError, *crashes) as error:
+        if call != "getTasksWithoutConfigs" or not isinstance(error.__cause__ or error, crashes):
+            raise
+    result = content(send("getTasksStatus"))
+    for task in result.get("tasks", []):
+        task["assignedTask"]["task"].get("executorConfig", {}).pop("data", None)
+    return result

@@ -65,9 +65,13 @@ def request(url: str, post: bytes | None = None) -> tuple[int, bytes]:
 
 def call(url: str, name: str, **arguments: object) -> Fields:
     """Return the result of one of Aurora's calls."""
-    status, body = request(url, wire.pack(wire.Message(name, wire.CALL, 0, arguments), wire.JSON))
+
+    def send(method: str) -> Any:
+        post = wire.pack(wire.Message(method, wire.CALL, 0, arguments), wire.JSON)
+        return replies.read_reply("the scheduler", *request(url, post))
+
     try:
-        return dict(replies.content(replies.read_reply("the scheduler", status, body)))
+        return dict(replies.get_result(send, name))
     except replies.Absent as error:
         raise AbsentError from error
     except replies.Declined as error:
