@@ -17,7 +17,7 @@ import pickle
 import shutil
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from pathlib import Path
-from typing import Any, TextIO, TypeVar
+from typing import Any, TypeVar
 
 from ansible import constants
 from ansible.vars.hostvars import HostVars
@@ -38,13 +38,18 @@ def _find_our_play() -> Play | None:
 
 
 @contextlib.contextmanager
-def _open_locked(directory: str, question: list[Any]) -> Iterator[TextIO]:
+def _lock_answer(directory: str, question: list[Any]) -> Iterator[Path]:
     path = Path(constants.DEFAULT_LOCAL_TMP, directory, hashlib.sha256(json.dumps(question).encode()).hexdigest())
     path.parent.mkdir(exist_ok=True)
-    with open(path, "a+", encoding="utf-8") as file:
-        fcntl.lockf(file, fcntl.LOCK_EX)  # the other tasks wait for the first
-        file.seek(0)
-        yield file
+    with open(path.with_suffix(".lock"), "wb") as lock:
+        fcntl.lockf(lock, fcntl.LOCK_EX)  # the other tasks wait for the first
+        yield path
+
+
+def _store(path: Path, answer: bytes) -> None:
+    """On a full disk, the next task must find no half answer."""
+    path.with_suffix(".new").write_bytes(answer)
+    path.with_suffix(".new").replace(path)
 
 
 def compute_once(
@@ -57,11 +62,10 @@ def compute_once(
     names, play = list(hosts), _find_our_play()
     if not (play and isinstance(hostvars, HostVars)):
         return function(names, hostvars, *arguments)
-    with _open_locked("shared", [play.identity, function.__module__, function.__qualname__, names, arguments]) as file:
-        if not (answer := file.read()):
-            answer = json.dumps(function(names, hostvars, *arguments))
-            file.write(answer)
-    return json.loads(answer)
+    with _lock_answer("shared", [play.identity, function.__module__, function.__qualname__, names, arguments]) as path:
+        if not path.exists():
+            _store(path, json.dumps(function(names, hostvars, *arguments)).encode())
+    return json.loads(path.read_bytes())
 
 
 @contextlib.contextmanager
@@ -70,14 +74,15 @@ def open_secret_list(name: str) -> Iterator[list[Any] | None]:
     if not (play := _find_our_play()):
         yield None
         return
-    with _open_locked("shared-secrets", [play.identity, name, KEY.decode()]) as file:
-        token = file.read()
-        before = Fernet(KEY).decrypt(token) if token else pickle.dumps([])
+    with _lock_answer("shared-secrets", [play.identity, name, KEY.decode()]) as path:
+        before = pickle.dumps([])
+        with contextlib.suppress(FileNotFoundError):
+            before = Fernet(KEY).decrypt(path.read_bytes())
         items = pickle.loads(before)  # noqa: S301 - only this command has the key
         yield items
         if (after := pickle.dumps(items)) != before:
-            file.truncate(0)
-            file.write(Fernet(KEY).encrypt(after).decode())
+            with contextlib.suppress(FileNotFoundError):  # a secret has changed meanwhile
+                _store(path, Fernet(KEY).encrypt(after))
 
 
 def forget_secret_lists() -> None:

@@ -15,15 +15,18 @@ from typing import Any
 
 from ansible import constants, template
 from ansible.parsing import vault
-from ansible.plugins.loader import lookup_loader
+from ansible.plugins.loader import filter_loader, lookup_loader, test_loader
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.shared import open_secret_list
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.templates import find_templates
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.templates import JINJA, find_templates
+from jinja2 import TemplateSyntaxError, nodes
 
 TEAMS = ("aurora_cluster_job_roles", "aurora_cluster_logins")
 # With these a template reads what differs on each machine, or variables that it does not name.
 UNSHARED = re.compile(r"\b(inventory_hostname|hostvars|vars)\b|\{%\W*(include|import|from|extends)\b|^#jinja2:")
 UNSHARED_LOOKUPS = ("", "config", "template", "varnames")  # the first has its name from a variable
 LOOKUP = re.compile(r"""\b(?:lookup|query|q)\b(?:\(\s*["']([\w.]+)["']\s*[,)])?""")
+# Filters that call another filter or a test -> the position of its name.
+CALLERS = {"map": 0, "select": 0, "reject": 0, "selectattr": 1, "rejectattr": 1}
 MOST_VALUES = 8  # with more, the machines' variables differ too much for a search to pay
 
 Variables = Mapping[str, Any]  # of one machine, without templating
@@ -48,6 +51,25 @@ def _list_lookup_inputs(name: str) -> list[str] | None:
     return [*declared, "ansible_search_path"]
 
 
+def _has_reading_filter(text: str) -> bool:
+    """Return whether a template may use a third party's filter or test to which Jinja gives all variables."""
+    try:
+        calls = list(JINJA.parse(text).find_all((nodes.Filter, nodes.Test)))
+    except TemplateSyntaxError:
+        return True
+    names = {call.name for call in calls}
+    for call in calls:
+        if (position := CALLERS.get(call.name.rpartition(".")[2])) is not None and position < len(call.args):
+            if not isinstance(argument := call.args[position], nodes.Const):
+                return True
+            names.add(str(argument.value))
+    for name in names:
+        for plugin in filter(None, (filter_loader.get(name), test_loader.get(name))):
+            if hasattr(plugin.j2_function, "jinja_pass_arg") and not plugin.ansible_name.startswith("ansible.builtin."):
+                return True
+    return False
+
+
 def _list_inputs(variables: Variables, name: str) -> list[str] | None:
     """Return the variables, set or not, on which a variable may depend; or None if they are unknown."""
     waiting, seen = [name], set()
@@ -56,7 +78,7 @@ def _list_inputs(variables: Variables, name: str) -> list[str] | None:
             continue
         seen.add(word)
         for text in find_templates(variables.get(word)):
-            if UNSHARED.search(text):
+            if UNSHARED.search(text) or _has_reading_filter(text):
                 return None
             waiting += re.findall(r"\w+", text)
             for lookup in LOOKUP.findall(text):

@@ -4,14 +4,16 @@
 from __future__ import annotations
 
 import base64
+import errno
 import os
+import resource
 from types import SimpleNamespace
 
 import pytest
 from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.vault import EncryptedString, VaultLib, VaultSecret, VaultSecretsContext
-from ansible.plugins.loader import lookup_loader
+from ansible.plugins.loader import filter_loader, lookup_loader
 from ansible.template import Templar, trust_as_template
 from ansible.vars.hostvars import HostVarsVars
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory import shared
@@ -123,6 +125,41 @@ def test_a_users_lookup_may_read_any_variable(run, tmp_path, reader):
     assert run.ask("{{ lookup('merged') }}", machines, reader) == ["same", "same", "own"]
 
 
+USERS_FILTER = """
+from jinja2 import pass_context
+
+class FilterModule:
+    def filters(self):
+        return {"by_rack": pass_context(lambda context, _value: context["far"])}
+"""
+
+
+@pytest.mark.parametrize("secret", ["{{ 1 | by_rack }}", "{{ [1] | map('by_rack') | first }}"])
+def test_a_users_filter_may_read_any_variable(run, tmp_path, monkeypatch, secret):
+    (tmp_path / "racks.py").write_text(USERS_FILTER)
+    monkeypatch.setattr(filter_loader, "_extra_dirs", [str(tmp_path)])
+    filter_loader._clear_caches()
+    machines = [{"far": name} for name in ("same", "same", "own")]
+    assert run.ask(secret, machines) == ["same", "same", "own"]
+
+
+def test_builtin_filters_are_shared(run, tmp_path):
+    secret = f"{{{{ [lookup('pipe', 'echo >>{tmp_path}/notes; echo a')] | select('string') | map('upper') | first }}}}"
+    assert run.ask(secret, [{}] * 4) == ["A"] * 4
+    assert (tmp_path / "notes").read_text() == "\n\n"
+
+
+def test_a_full_disk_leaves_no_half_list(run):
+    limits = resource.getrlimit(resource.RLIMIT_FSIZE)
+    resource.setrlimit(resource.RLIMIT_FSIZE, (50, limits[1]))
+    try:
+        with pytest.raises(OSError, match=os.strerror(errno.EFBIG)):
+            run.ask("{{ 'same' }}")
+    finally:
+        resource.setrlimit(resource.RLIMIT_FSIZE, limits)
+    assert run.ask("{{ 'same' }}") == ["same"] * 3
+
+
 def test_a_brought_file_is_shared(run, tmp_path):
     secret = f"{{{{ lookup('aurora.cluster.brought_file', '{tmp_path}/key') }}}}"
     (tmp_path / "key").write_text("first")
@@ -189,6 +226,6 @@ def test_a_rotation_ends_the_sharing(run):
 
 def test_no_file_of_the_command_shows_a_secret(run):
     [password] = set(run.ask(PASSWORD))
-    [file] = run.temporary.glob("shared-secrets/*")
+    [file] = [file for file in run.temporary.glob("shared-secrets/*") if file.stat().st_size]
     assert password.encode() not in file.read_bytes() + base64.urlsafe_b64decode(file.read_bytes())
     assert password.encode() in shared.Fernet(shared.KEY).decrypt(file.read_bytes())
