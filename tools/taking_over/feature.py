@@ -11,6 +11,7 @@ from taking_over.load import Page
 SINCE_1_0 = "roles/cluster_balancer"  # 1.0.0 is the first release with this role
 SINCE_1_5 = "plugins/module_utils/_netrc.py"
 SINCE_2_0 = "plugins/modules/scheduler_login.py"
+SINCE_3_0 = "plugins/modules/cluster_secrets.py"
 
 
 class Feature:

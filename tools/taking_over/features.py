@@ -202,15 +202,17 @@ class Route(Feature):
 
 
 class Team(Feature):
-    """The team of the release's docs/teams.md. The member keeps the settings that the earlier release wrote."""
+    """The team of the release's docs/teams.md, and a second one. The members keep the settings that the earlier release wrote."""
 
-    title, since = "a team", "playbooks/client_settings.yml"
+    title, since = "two teams", "playbooks/client_settings.yml"
     also_open = False
     key, secret = "example/shop/prod/web", "example-of-the-database"
+    other_key, mark = "example/bank/prod/web", "only-for-the-bank"
     variables: ClassVar[dict[str, Any]] = {
-        "aurora_cluster_logins": {"ann": "example-of-ann"},
+        "aurora_cluster_logins": {"ann": "example-of-ann", "carl": "example-of-carl"},
         "aurora_cluster_job_roles": {
-            "shop": {"uid": 2001, "logins": ["ann"], "secrets": {"database": secret}, "directories": ["/srv/shop"]}
+            "shop": {"uid": 2001, "logins": ["ann"], "secrets": {"database": secret}, "directories": ["/srv/shop"]},
+            "bank": {"uid": 2002, "logins": ["carl"], "secrets": {"database": "example-of-the-ledger"}},
         },
     }
     upgrade_variables: ClassVar[dict[str, Any]] = {"aurora_cluster_colocated_agents": True}
@@ -222,6 +224,11 @@ class Team(Feature):
         [job] = [block for block in re.findall(r"```python\n(.*?)```", page, re.DOTALL) if "web = " in block]
         run_as("ann", "cat >web.aurora", given=f"{job}jobs = [web(instances=2)]\n")
         run_as("ann", f"aurora update start --wait {self.key} web.aurora")
+        run_on(TOOLS, "useradd --create-home carl")
+        install_settings(self.operator, "carl", "carl")
+        job = job.replace("set -e", f"set -e; echo {self.mark}")
+        run_as("carl", "cat >web.aurora", given=f"{job}jobs = [web(role='bank')]\n")
+        run_as("carl", f"aurora update start --wait {self.other_key} web.aurora")
 
     def list_pages(self) -> list[Page]:
         text = f"The password has {len(self.secret)} characters"
@@ -236,6 +243,15 @@ class Team(Feature):
         said = run_as("ann", "! aurora job killall example/www-data/prod/waiting 2>&1")
         if "ann" not in said:
             raise Failed(f"ann cannot kill a job of another role, but not because of her login: {said}")
+        self.check_other_team(clients)
+
+    def check_other_team(self, clients: list[str]) -> None:
+        for client in clients:
+            for command in (f"task logs {self.other_key}/0", f"job status --write-json {self.other_key}"):
+                if self.mark not in run_as("carl", f"{client} {command}"):
+                    raise Failed(f"carl does not see his own job with `{client} {command}`")
+                if self.mark in run_as("ann", f"{client} {command} 2>&1 || true"):
+                    raise Failed(f"ann reads the other team's job with `{client} {command}`")
 
 
 def choose_features(commit: str, is_open: bool) -> list[type[Feature]]:
