@@ -35,6 +35,7 @@ LONG = (
     "embedded/aurora/tests/compare_with_upstream.py",
     "embedded/aurora/tests/guard_in_upstream.py",
     "embedded/aurora/tests/client_certificate_in_upstream.py",
+    "embedded/aurora/tests/containers_in_upstream.py",
 )
 LONG_TIMEOUT = 3 * 3600
 

@@ -126,6 +126,7 @@ def test_life_of_a_job(run):
     }
 
 
+@pytest.mark.beyond_core
 def test_update_that_fails_is_an_error_and_leaves_the_old_tasks(run, world):
     run()
     world.fate = lambda task: "TASK_FAILED" if "61" in str(task["assignedTask"]["task"]) else "TASK_RUNNING"
@@ -186,6 +187,7 @@ def test_leader_that_comes_late_is_waited_for(run, world):
     assert run()["changed"] is True
 
 
+@pytest.mark.beyond_core
 def test_status_as_json_has_what_scripts_found_there_in_0_2(run, installed, world, tmp_path):
     run()
     environment = {**os.environ, "AURORA_CONFIG_ROOT": str(tmp_path), "HOME": str(tmp_path)}
