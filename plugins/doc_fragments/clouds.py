@@ -113,18 +113,43 @@ notes:
   - While the module waits on the controller, the terminal shows the machines and the duration. The system log of the
     machine that it runs on always has the same lines. C(journalctl -f | grep _instances) shows it.
 attributes:
-  check_mode:
-    support: full
   diff_mode:
     support: full
   platform:
     platforms: posix
 """
 
+    # Each plugin adds the choices and defaults that differ.
     INVENTORY = r"""
 requirements:
   - jmespath, for O(include) and O(exclude)
 options:
+  plugin:
+    description: Marks the file as a configuration file for this plugin.
+    type: str
+    required: true
+  states:
+    description:
+      - Machines in any other state are excluded. An empty list selects all states.
+      - A machine keeps running while it is V(migrating) to another host.
+      - A machine for which the cloud reports no state is included with a warning.
+      - A stopped cluster member is still a member, so the default also includes V(stopped), V(starting) and V(stopping) when O(tags) contains
+        V(aurora_cluster). List these states explicitly if you select the members in another way.
+    type: list
+    elements: str
+    default: [running, migrating]
+  cluster_address:
+    description:
+      - Sources for C(cluster_address), the address that other machines use to reach the machine. Accepts the same values as
+        O(ansible_host).
+    type: list
+    elements: str
+  hostvars_prefix:
+    description: The prefix for host variable names.
+    type: str
+  group:
+    description: The group that contains all the machines.
+    type: str
   tags:
     description:
       - Machines without all of these tags are excluded. Instead of a value, a list of values may be given. The machine must have one of them.

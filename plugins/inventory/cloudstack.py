@@ -42,9 +42,6 @@ options:
   dangerous_no_tls_verify:
     type: raw
   plugin:
-    description: Marks the file as a configuration file for this plugin.
-    type: str
-    required: true
     choices: [aurora.cluster.cloudstack]
   zones:
     description: Zone names or IDs. Machines in other zones are excluded.
@@ -74,17 +71,8 @@ options:
       - Account name (case-insensitive). Machines in other accounts are excluded, as are machines in projects, which have no account.
     type: str
   states:
-    description:
-      - Machines in any other state are excluded. An empty list selects all states.
-      - A machine keeps running while it is V(migrating) to another host.
-      - A machine for which the cloud reports no state is included with a warning.
-      - A stopped cluster member is still a member, so the default also includes V(stopped), V(starting) and V(stopping) when O(tags) contains
-        V(aurora_cluster). List these states explicitly if you select the members in another way.
-    type: list
-    elements: str
     choices:
       [running, stopped, starting, stopping, migrating, restoring, shutdown, error, unknown, destroyed, expunging]
-    default: [running, migrating]
   hostnames:
     description:
       - Sources for the inventory host name, in order of preference. The machine ID is always the last resort.
@@ -108,19 +96,10 @@ options:
     elements: str
     default: [public, default, ipv6]
   cluster_address:
-    description:
-      - Sources for C(cluster_address), the address that other machines use to reach the machine. Accepts the same values as
-        O(ansible_host).
-    type: list
-    elements: str
     default: [default, ipv6]
   hostvars_prefix:
-    description: The prefix for host variable names.
-    type: str
     default: cloudstack_
   group:
-    description: The group that contains all the machines.
-    type: str
     default: cloudstack
 """
 

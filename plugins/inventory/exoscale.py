@@ -29,9 +29,6 @@ extends_documentation_fragment:
   - ansible.builtin.inventory_cache
 options:
   plugin:
-    description: Marks the file as a configuration file for this plugin.
-    type: str
-    required: true
     choices: [aurora.cluster.exoscale]
   zones:
     description:
@@ -39,16 +36,7 @@ options:
     type: raw
     default: []
   states:
-    description:
-      - Machines in any other state are excluded. An empty list selects all states.
-      - A machine keeps running while it is V(migrating) to another host.
-      - A machine for which the cloud reports no state is included with a warning.
-      - A stopped cluster member is still a member, so the default also includes V(stopped), V(starting) and V(stopping) when O(tags) contains
-        V(aurora_cluster). List these states explicitly if you select the members in another way.
-    type: list
-    elements: str
     choices: [running, stopped, starting, stopping, migrating, error, destroying, destroyed, expunging]
-    default: [running, migrating]
   hostnames:
     description:
       - Sources for the inventory host name, in order of preference. The machine ID is always the last resort.
@@ -68,19 +56,10 @@ options:
     elements: str
     default: [public, private, ipv6]
   cluster_address:
-    description:
-      - Sources for C(cluster_address), the address that other machines use to reach the machine. Accepts the same values as
-        O(ansible_host).
-    type: list
-    elements: str
     default: [private, public, ipv6]
   hostvars_prefix:
-    description: The prefix for host variable names.
-    type: str
     default: exoscale_
   group:
-    description: The group that contains all the machines.
-    type: str
     default: exoscale
 """
 

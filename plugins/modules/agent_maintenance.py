@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: agent_maintenance
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.2.0
 short_description: (internal) Drain, reactivate or deregister Mesos agents
 description:
@@ -35,32 +34,10 @@ options:
     elements: str
     required: true
   masters:
-    description: The Mesos masters, as returned by the filter P(aurora.cluster.members#filter).
-    type: list
-    elements: dict
     required: true
-    suboptions: &member
-      host:
-        description: The member's host name or address.
-        type: str
-        required: true
-      ports:
-        description: Its ports. The first is the port of its HTTP interface.
-        type: list
-        elements: int
-        required: true
-      library_port:
-        description: The port of a scheduler's Mesos library, if the library has its own port.
-        type: int
-      proxy_port:
-        description: The port of a scheduler's proxy. A login from another machine goes only there.
-        type: int
   schedulers:
     description: The Aurora schedulers, in the same form. Leave it empty if the cluster has no Aurora.
-    type: list
-    elements: dict
     default: []
-    suboptions: *member
   timeout:
     description: Seconds to wait until the agents are drained, or V(settled).
     type: int
@@ -107,9 +84,9 @@ options:
     default: false
     version_added: 1.0.0
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
   - ansible.builtin.action_common_attributes.flow
-  - aurora.cluster.attributes
+  - aurora.cluster.members
+  - aurora.cluster.common
 attributes:
   action:
     support: full

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: agent_tasks_info
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.2.0
 short_description: (internal) List the tasks that run on a Mesos agent
 description:
@@ -23,8 +22,7 @@ options:
     default: []
     version_added: 3.0.0
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 """
 
 EXAMPLES = r"""

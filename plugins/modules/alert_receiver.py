@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: alert_receiver
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.0.0
 short_description: (internal) Check a receiver of alerts
 description:
@@ -37,11 +36,9 @@ options:
     type: int
     default: 60
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 attributes:
   check_mode:
-    support: full
     details: No alert is sent. If C(amtool) is not installed yet, the configuration is not checked.
 """
 

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aurora_backup
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.4.0
 short_description: (internal) Trigger a backup on an Aurora scheduler
 description:
@@ -22,11 +21,9 @@ options:
     type: int
     required: true
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 attributes:
   check_mode:
-    support: full
     details: In check mode, no backup is written.
 """
 

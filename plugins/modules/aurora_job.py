@@ -8,8 +8,6 @@ DOCUMENTATION = r"""
 module: aurora_job
 short_description: Keep a job running on an Aurora cluster
 version_added: 0.2.0
-author:
-  - The aurora.cluster authors (!UNKNOWN)
 description:
   - Launches, updates, restarts and kills the jobs of an Aurora cluster, like C(aurora job) and C(aurora update).
   - The module calls Aurora's client on the machine that it runs on. So it works with Apache Aurora and with the embedded scheduler.
@@ -110,10 +108,9 @@ options:
     type: str
     default: aurora
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
+  - aurora.cluster.common
 attributes:
   check_mode:
-    support: full
     details: If the client is not installed yet, or no scheduler answers, a job counts as not launched yet.
   diff_mode:
     support: full

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aurora_jobs
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.4.0
 short_description: Make the jobs of a cluster match a directory of job files
 description:
@@ -112,9 +111,8 @@ options:
     description: For internal use by the module's action plugin. Leave it out.
     type: dict
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
   - ansible.builtin.action_common_attributes.flow
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 attributes:
   action:
     support: full

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aurora_reconciliation
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.3.0
 short_description: (internal) Trigger task reconciliation in Aurora and wait until all tasks are running
 description:
@@ -16,32 +15,9 @@ description:
   - The module does not fail if some tasks are still not running when the timeout expires. RV(waiting) lists them.
 options:
   schedulers:
-    description: The Aurora schedulers, as returned by the filter P(aurora.cluster.members#filter).
-    type: list
-    elements: dict
     required: true
-    suboptions: &member
-      host:
-        description: The member's host name or address.
-        type: str
-        required: true
-      ports:
-        description: Its ports. The first is the port of its HTTP interface.
-        type: list
-        elements: int
-        required: true
-      library_port:
-        description: The port of a scheduler's Mesos library, if the library has its own port.
-        type: int
-      proxy_port:
-        description: The port of a scheduler's proxy. A login from another machine goes only there.
-        type: int
   masters:
-    description: The Mesos masters, in the same form.
-    type: list
-    elements: dict
     required: true
-    suboptions: *member
   timeout:
     description:
       - Seconds to wait.
@@ -62,11 +38,10 @@ options:
     default: []
     version_added: 1.2.0
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.members
+  - aurora.cluster.common
 attributes:
   check_mode:
-    support: full
     details: The module neither starts the comparison nor waits. It only reports which tasks run.
 """
 

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aurora_run_records
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 3.0.0
 short_description: (internal) Read the records of one-off jobs in ZooKeeper, or add newer ones
 description:
@@ -24,11 +23,9 @@ options:
     description: Records by job. Each is written unless ZooKeeper has a newer one.
     type: dict
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 attributes:
   check_mode:
-    support: full
     details: In check mode, the module only reads.
 """
 

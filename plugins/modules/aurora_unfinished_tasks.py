@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aurora_unfinished_tasks
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 3.0.0
 short_description: (internal) Follow one-off and cron tasks from a backup to its restore
 description:
@@ -44,11 +43,9 @@ options:
     type: int
     default: 2
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 attributes:
   check_mode:
-    support: full
     details: In check mode, no task is ended.
 """
 

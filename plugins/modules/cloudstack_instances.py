@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cloudstack_instances
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.1.0
 short_description: The machines of a cluster on a CloudStack cloud
 description:
@@ -188,7 +187,7 @@ attributes:
 extends_documentation_fragment:
   - aurora.cluster.cloudstack
   - aurora.cluster.clouds.instances
-  - ansible.builtin.action_common_attributes
+  - aurora.cluster.common
 """
 
 EXAMPLES = r"""

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_backup
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 3.0.0
 short_description: (internal) Plan and describe a backup
 description:
@@ -27,8 +26,7 @@ options:
     description: For V(plan), how many backups stay.
     type: int
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 """
 
 EXAMPLES = r"""

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_lock
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.2.0
 short_description: Prevent two runs from changing a cluster at the same time
 description:
@@ -38,8 +37,7 @@ options:
     default: 0
     version_added: 3.0.0
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 attributes:
   check_mode:
     support: none

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_report
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.2.0
 short_description: (internal) Pack the reports of a cluster's machines into one archive
 description:
@@ -23,8 +22,7 @@ options:
     type: dict
     default: {}
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 attributes:
   platform:
     platforms: posix

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_restore
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 3.0.0
 short_description: (internal) Check a restore, and report its result
 description:
@@ -30,8 +29,7 @@ options:
     description: For V(check), the value of C(restore_start_unfinished).
     type: bool
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 """
 
 EXAMPLES = r"""

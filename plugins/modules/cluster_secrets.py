@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_secrets
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 3.0.0
 short_description: (internal) Refuse a controller that lacks the cluster's secrets
 description:
@@ -26,8 +25,7 @@ options:
     elements: str
     default: []
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 """
 
 EXAMPLES = r"""

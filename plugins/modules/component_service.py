@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: component_service
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 2.0.0
 short_description: (internal) Enable and start the systemd units of a component
 description:
@@ -28,8 +27,7 @@ options:
     elements: str
     default: []
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 """
 
 EXAMPLES = r"""

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: deb_bundle
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.2.0
 short_description: (internal) Complete a directory of .deb files with all dependencies
 description:
@@ -25,8 +24,7 @@ options:
     elements: str
     default: []
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 attributes:
   check_mode:
     support: none

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: deb_index
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.1.0
 short_description: (internal) Turn a directory of .deb files into an apt source
 description:
@@ -22,8 +21,7 @@ options:
     description: A file below C(/etc/apt/sources.list.d) to write the source to. apt then reads the index of the directory, but no other lists.
     type: path
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 attributes:
   platform:
     platforms: debian

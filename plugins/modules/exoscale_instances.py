@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: exoscale_instances
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.2.0
 short_description: The machines of a cluster at Exoscale
 description:
@@ -107,7 +106,7 @@ attributes:
 extends_documentation_fragment:
   - aurora.cluster.exoscale
   - aurora.cluster.clouds.instances
-  - ansible.builtin.action_common_attributes
+  - aurora.cluster.common
 """
 
 EXAMPLES = r"""

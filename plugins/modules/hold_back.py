@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: hold_back
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 3.0.0
 short_description: (internal) Keep the security of a running cluster as it is
 description:
@@ -43,8 +42,7 @@ options:
     description: The facts for V(record).
     type: dict
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 """
 
 EXAMPLES = r"""

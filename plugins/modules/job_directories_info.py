@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: job_directories_info
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.2.0
 short_description: (internal) Find the directories of job roles that have files
 description:
@@ -18,8 +17,7 @@ options:
     elements: str
     required: true
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 """
 
 EXAMPLES = r"""

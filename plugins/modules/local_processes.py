@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: local_processes
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.1.0
 short_description: (internal) Keep processes running in the background, with or without systemd
 description:
@@ -64,8 +63,7 @@ options:
     type: int
     default: 30
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 attributes:
   platform:
     platforms: posix

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: machine_updates
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.4.0
 short_description: (internal) List or install Debian's updates on a machine
 description:
@@ -63,8 +62,7 @@ options:
     type: str
     version_added: 1.4.0
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 attributes:
   platform:
     platforms: debian

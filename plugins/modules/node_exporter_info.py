@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: node_exporter_info
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.0.0
 short_description: (internal) Find out whether a machine serves its metrics, and what is left to do
 description:
@@ -30,8 +29,7 @@ options:
     description: If set, wait this many seconds for the metrics, and fail without them.
     type: int
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 """
 
 EXAMPLES = r"""

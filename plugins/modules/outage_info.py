@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: outage_info
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.2.0
 short_description: (internal) Read a machine's own view of an outage
 description:
@@ -24,8 +23,7 @@ options:
     elements: str
     default: []
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 """
 
 EXAMPLES = r"""

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: pinned_jobs_info
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.2.0
 short_description: (internal) Find the jobs that a drain stops, repeats, or moves away from their files
 description:
@@ -31,8 +30,7 @@ options:
     type: bool
     default: false
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 """
 
 EXAMPLES = r"""

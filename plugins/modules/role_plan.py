@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: role_plan
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.2.0
 short_description: (internal) Plan the changes of a role in a user's play
 description:
@@ -28,8 +27,7 @@ options:
     choices: [check, look, peer, first_start, compare, plan, batches, pause]
     required: true
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 """
 
 EXAMPLES = r"""

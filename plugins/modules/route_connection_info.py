@@ -6,14 +6,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: route_connection_info
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 2.0.0
 short_description: (internal) List the TCP routes of this machine's balancer that other machines are connected to
 description:
   - Asks the kernel, which also knows the connections that an old worker of HAProxy still holds after a reload.
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 """
 
 EXAMPLES = r"""

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: scheduler_guard
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.1.0
 short_description: (internal) Check that the upstream scheduler's guard compiles, or is loaded
 description:
@@ -41,8 +40,7 @@ options:
     type: bool
     default: false
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 attributes:
   platform:
     platforms: debian

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: scheduler_java_check
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.0.0
 short_description: (internal) Fail if the upstream scheduler would start on a Java on which it cannot reach ZooKeeper
 description:
@@ -27,8 +26,7 @@ options:
     type: bool
     default: true
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 attributes:
   platform:
     platforms: debian

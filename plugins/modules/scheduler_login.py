@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: scheduler_login
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 2.0.0
 short_description: (internal) Try a login at a scheduler, as Aurora's client would
 description:
@@ -26,8 +25,7 @@ options:
     description: The CA file for an address with C(https).
     type: path
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 """
 
 EXAMPLES = r"""

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: scheduler_release
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.4.0
 short_description: (internal) Cache a released Aurora scheduler package on the controller
 description:
@@ -30,8 +29,7 @@ options:
     type: path
     required: true
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 attributes:
   platform:
     platforms: posix

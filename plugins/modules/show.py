@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: show
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 0.4.0
 short_description: (internal) Show lines of text as they are
 description:
@@ -18,8 +17,7 @@ options:
     type: raw
     required: true
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 attributes:
   platform:
     platforms: posix

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: sla_policy_info
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.0.0
 short_description: (internal) List the jobs whose SLA policy can delay a drain
 description:
@@ -24,8 +23,7 @@ options:
     elements: dict
     required: true
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 """
 
 EXAMPLES = r"""

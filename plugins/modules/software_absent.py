@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: software_absent
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 1.0.0
 short_description: (internal) Remove packages that this collection installed
 description:
@@ -25,11 +24,9 @@ options:
     type: bool
     default: false
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 attributes:
   check_mode:
-    support: full
     details: Counts all O(packages) as installed by the collection, because only a real run records the packages of an earlier release.
   platform:
     platforms: debian

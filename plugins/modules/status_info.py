@@ -6,7 +6,6 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: status_info
-author: The aurora.cluster authors (!UNKNOWN)
 version_added: 3.0.0
 short_description: (internal) Gather what the status needs besides each machine's facts
 description:
@@ -26,8 +25,7 @@ options:
     description: The JSON file on the controller.
     type: path
 extends_documentation_fragment:
-  - ansible.builtin.action_common_attributes
-  - aurora.cluster.attributes
+  - aurora.cluster.common
 """
 
 EXAMPLES = r"""
