@@ -2,8 +2,8 @@
 breaking_changes:
   - >-
     Operations - a drain no longer moves a job away from its files. Every playbook and entry point that drains stops before any change if a role's
-    local directory has files, a task of the role would move, and no job of the role is pinned to that agent. Pin the job, or set ``files_may_stay:
-    true`` for the role in ``aurora_cluster_job_roles``.
+    local directory has files, a task of the role would move, and no job of the role is pinned to that agent. Pin the job,
+    or set ``files_may_stay: true`` for the role in ``aurora_cluster_job_roles``.
   - >-
     Operations - a drain lets one-off and cron tasks finish, so that they do not repeat their work.
     It closes the agents, waits up to five minutes, and names each task that starts over.

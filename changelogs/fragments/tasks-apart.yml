@@ -11,6 +11,5 @@ breaking_changes:
     ``mesos_slave_separate_roles: false`` keeps the former behaviour.
   - >-
     Declared job roles - preflight refuses an agent that cannot hide processes from tasks, because no task could start there.
-    It needs Linux 5.8 or later, a shared mount
-    at ``/``, the right to mount, and ``CAP_SYS_PTRACE``, also in ``mesos_slave_unit_options``.
+    It needs Linux 5.8 or later, a shared mount at ``/``, the right to mount, and ``CAP_SYS_PTRACE``, also in ``mesos_slave_unit_options``.
     The message names the remedy. Or set ``mesos_slave_separate_roles: false``.

@@ -11,7 +11,7 @@ short_description: A generated password for a job, kept with the secrets of the 
 description:
   - Reads a password from C(aurora_cluster_secrets_directory). A missing password is created once and then kept.
   - In check mode, and in playbooks that only read, it returns a stand-in for a missing password.
-    In CI and AWX, it fails unless C(aurora_cluster_write_secrets) is true.
+    In CI and AWX, it fails instead of writing, unless C(aurora_cluster_write_secrets) is true.
   - Unlike P(ansible.builtin.password#lookup), it follows C(aurora_cluster_secrets_encrypted). So each clone of the inventory has the same password.
   - A generated password replaces a deployed secret or login only if C(aurora_cluster_replace_passwords) names its file.
 options:
