@@ -143,7 +143,9 @@ def test_other_playbooks_neither_add_nor_miss_them(cluster, command):
 
 @SECURED
 def test_site_adds_them_once(cluster):
-    assert "will get the proxy" in play(cluster, "plan")
+    planned, _play, verified = play(cluster, "plan", "aurora.cluster.verify").partition("Check the running cluster")
+    assert "will get the proxy" in planned
+    assert ("write them again" in verified, "8443" in verified) == (False, False)
     assert "write them again" in play(cluster, "status", "aurora.cluster.site")
     assert has_proxy(cluster)
     again = play(cluster, "site")
