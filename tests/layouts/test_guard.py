@@ -19,6 +19,7 @@ pytestmark = [
     pytest.mark.parametrize("cluster", [LAYOUT], indirect=True, ids=str),
 ]
 VARIABLES = {
+    "zookeeper_install_method": "none",
     "aurora_scheduler_install_method": "none",
     "aurora_scheduler_program": "/opt/aurora/bin/aurora-scheduler",
     "aurora_scheduler_java_home": "/opt/java",
@@ -47,6 +48,7 @@ def test_a_secured_scheduler_requires_the_guard_and_a_client_certificate(cluster
     assert {"aurora_guard=required", "libprocess_ssl_require_client_cert=true"} <= set(settings.split())
     assert cluster.run_command("one", "ls /usr/local/lib/aurora-cluster-java/guard").endswith(".jar\n")
     assert not re.search(r"changed=[1-9]", play(cluster, "site"))
+    play(cluster, "plan", "-e", "plan_detailed_exitcode=true")
 
 
 @pytest.mark.parametrize(
