@@ -6,5 +6,5 @@ On the machines: fetch.py sends HTTP requests with the machine's credentials, an
 unit.py queries systemd, and look.py reads what is deployed. component.py puts the answers together.
 
 On the controller (plugin_utils/_plan): states.py turns the wanted and the observed state into one state per machine and component.
-It uses difference.py and additive.py for a single member, and resize.py for membership changes. table.py prints the plan.
+It uses difference.py and identity.py for a single member, and new_members.py and resize.py for membership changes. table.py prints the plan.
 """

@@ -21,6 +21,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.losses import
     list_holders,
     rank_survivor,
 )
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.new_members import too_many
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.recovery_terms import (
     FROM_BACKUP,
     Groups,
@@ -113,7 +114,7 @@ def _plan_copy(
         return str(explain_lost_majority(component, loss))
     if unread := [host for host, seen in members.items() if get_history(seen).votes is None]:
         return f"cannot tell how new the state of {', '.join(unread)} is. {FROM_BACKUP}"
-    if outside := states.too_many(members, group, list(states.still_there(component, looks, group))):
+    if outside := too_many(members, group, list(states.still_there(component, looks, group))):
         return f"{outside}. Stop the members outside the group, wait a minute, and run this again."
     recovery.sources[component] = choose_source(loss, members, named)
     recovery.costs += _describe_copy(component, recovery.sources[component], members, loss)

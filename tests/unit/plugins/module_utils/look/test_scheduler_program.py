@@ -10,7 +10,7 @@ import zipfile
 import pytest
 from ansible_collections.aurora.cluster.plugins.module_utils._look import scheduler_program
 from ansible_collections.aurora.cluster.plugins.plugin_utils._packages.scheduler_kind import scheduler_kind
-from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import states
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.identity import changed_identity
 from members import member
 
 START_SCRIPT = (
@@ -79,7 +79,7 @@ def swap(**seen):
     item |= {"variable": "aurora_scheduler_install_method", "what": "the kind of scheduler", "stake": "", "change": ""}
     there = member("aurora_scheduler", kind="java", program="/usr/sbin/aurora-scheduler", **seen)
     there["wanted"]["identity"] = [item]
-    return states.changed_identity(there, True, "")[0]
+    return changed_identity(there, True, "")[0]
 
 
 def test_one_kind_of_scheduler_does_not_take_the_place_of_the_other():

@@ -9,6 +9,8 @@ from pathlib import Path
 import pytest
 import yaml
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan import states
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.additive import only_grows
+from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.identity import changed_identity
 from members import GROUP, IDENTITY, SETTINGS, member, reason, rows
 
 
@@ -145,7 +147,7 @@ def test_another_way_to_write_a_value_is_no_other_identity(component, setting, d
     ],
 )
 def test_additive_agents_may_only_grow(deployed, wanted, grows):
-    assert states.only_grows(deployed, wanted) is grows
+    assert only_grows(deployed, wanted) is grows
 
 
 @pytest.mark.parametrize(
@@ -154,7 +156,7 @@ def test_additive_agents_may_only_grow(deployed, wanted, grows):
 )
 def test_a_number_that_is_an_attribute_must_stay(deployed, wanted, may):
     """Mesos would refuse the agent, over and over."""
-    assert states.only_grows(deployed, wanted, "attributes") is may
+    assert only_grows(deployed, wanted, "attributes") is may
 
 
 def test_an_agent_gets_its_name_as_an_attribute_and_keeps_its_tasks():
@@ -183,5 +185,5 @@ def test_only_one_operation_replaces_a_kind_of_scheduler(operation, refusals, al
     wanted = {"identity": [item], "programs": [{"name": "aurora-scheduler", "version": "0.25.0"}]}
     packages = {"aurora-scheduler": "0.22.0+embedded10"}
     seen = {"settings": {}, "state": True, "kind": "embedded", "program": item["program"], "packages": packages}
-    found = states.changed_identity({**seen, "wanted": wanted}, True, operation)
+    found = changed_identity({**seen, "wanted": wanted}, True, operation)
     assert tuple(map(len, found)) == (refusals, allowed), found
