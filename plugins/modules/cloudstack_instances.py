@@ -319,10 +319,6 @@ from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports impo
 
 MACHINE = {
     **MACHINE_SPEC,
-    "offering": {"type": "str"},
-    "networks": {"type": "list", "elements": "str", "default": []},
-    "affinity_groups": {"type": "list", "elements": "str", "default": []},
-    "key_pair": {"type": "str", "no_log": False},
     "key_pairs": {"type": "list", "elements": "str", "default": [], "no_log": False},
     "cpus": {"type": "int"},
     "memory": {"type": "int"},

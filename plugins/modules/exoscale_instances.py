@@ -234,17 +234,10 @@ from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports impo
 from ansible_collections.aurora.cluster.plugins.module_utils._exoscale.provider import ExoscaleProvider
 from ansible_collections.aurora.cluster.plugins.module_utils._exoscale.settings import ARGUMENT_SPEC
 
-MACHINE = {
-    **MACHINE_SPEC,
-    "offering": {"type": "str"},
-    "networks": {"type": "list", "elements": "str", "default": []},
-    "affinity_groups": {"type": "list", "elements": "str", "default": []},
-    "key_pair": {"type": "str", "no_log": False},
-}
 SPEC = {
     **ARGUMENT_SPEC,
     **INSTANCES_SPEC,
-    "machines": {"type": "list", "elements": "dict", "options": MACHINE},
+    "machines": {"type": "list", "elements": "dict", "options": MACHINE_SPEC},
     "zones": {"type": "list", "elements": "str", "default": []},
 }
 

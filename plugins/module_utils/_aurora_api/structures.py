@@ -88,7 +88,6 @@ STRUCTURES = {
         "1 taskId string, 2 slaveId string, 3 slaveHost string, 4 task TaskConfig, 5 assignedPorts map string i32, "
         "6 instanceId i32"
     ),
-    "Attribute": "1 name string, 2 values set string",
     "BatchJobUpdateStrategy": "1 groupSize i32, 2 autopauseAfterBatch bool",
     "ConfigGroup": "1 config TaskConfig, 3 instances set Range",
     "ConfigSummary": "1 key JobKey, 2 groups set ConfigGroup",
@@ -117,10 +116,6 @@ STRUCTURES = {
         "ResourceAggregate"
     ),
     "GetTierConfigResult": "1 defaultTierName string, 2 tiers set TierConfig",
-    "HostAttributes": "1 host string, 2 attributes set Attribute, 3 mode MaintenanceMode, 4 slaveId string",
-    "HostMaintenanceRequest": (
-        "1 host string, 2 defaultSlaPolicy SlaPolicy, 3 timeoutSecs i64, 4 createdTimestampMs i64"
-    ),
     "HostStatus": "1 host string, 2 mode MaintenanceMode",
     "Hosts": "1 hostNames set string",
     "Identity": "2 user string",

@@ -12,6 +12,10 @@ MACHINE_SPEC = {
     "groups": {"type": "list", "elements": "str", "default": []},
     "zone": {"type": "str"},
     "template": {"type": "str"},
+    "offering": {"type": "str"},
+    "networks": {"type": "list", "elements": "str", "default": []},
+    "affinity_groups": {"type": "list", "elements": "str", "default": []},
+    "key_pair": {"type": "str", "no_log": False},
     "root_disk": {"type": "int"},
     "security_groups": {"type": "list", "elements": "str", "default": []},
     # As a text, a map would reach the machine as Python writes it.

@@ -67,7 +67,7 @@ def _count(answer):
     return int(count) if str(count).isdigit() else None
 
 
-def _fits(command, fetch, size):
+def _fits(fetch, size):
     """The first page and the page size the server agrees to."""
     while True:
         try:
@@ -86,7 +86,7 @@ def _one_pass(command, fetch, size, rows):
     The identities that were seen, whether the list stood still meanwhile, the number of requests that told something, the
     right page size and what the server counts (None if it does not).
     """
-    answer, size = _fits(command, fetch, size)
+    answer, size = _fits(fetch, size)
     counts = {_count(answer)}
     total = counts.copy().pop()
     seen, still, page = {}, True, 1

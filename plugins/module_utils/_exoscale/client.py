@@ -100,11 +100,11 @@ class Exoscale(Client):
             job.result = ExoscaleError(operation, self._clean(text), "Run again to check the result.")
         return job
 
-    def carry_out(self, operation, zone=None, label=None, on_progress=None, **params):
+    def carry_out(self, operation, label=None, **params):
         """Start a change and wait for its end; the id of what it was about. Raises ExoscaleError."""
-        job = self.start(operation, zone, **params)
+        job = self.start(operation, **params)
         job.label = label or operation
-        self.finish([job], on_progress)
+        self.finish([job])
         return job.resource
 
     def outcome(self, job):

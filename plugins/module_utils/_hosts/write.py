@@ -132,8 +132,8 @@ def update(
                         stream.write(old)
                         stream.flush()
                         os.fsync(stream)
-                    _make_like(module, copy, path)
-                late = _replace(module, path, lock, old, plan.content, sync_first=not tries)
+                    _make_like(copy, path)
+                late = _replace(path, lock, old, plan.content, sync_first=not tries)
                 break
             except BaseException as exc:
                 changed = isinstance(exc, (ChangedError, FileNotFoundError))
@@ -195,9 +195,7 @@ def _lock(fd: int, path: str) -> bool:
         return False
 
 
-def _replace(
-    module: AnsibleModule | None, path: str, lock: tuple[int, str], old: bytes, content: bytes, sync_first: bool
-) -> bytes:
+def _replace(path: str, lock: tuple[int, str], old: bytes, content: bytes, sync_first: bool) -> bytes:
     """Make content the bytes of the file at path, by renaming the locked new file or else in place.
 
     Returns what the old file holds once no other program can write to it any more. Raises ChangedError where the file no
@@ -210,7 +208,7 @@ def _replace(
     if renames:
         _overwrite(fd, content)
         try:
-            _make_like(module, new, path)
+            _make_like(new, path)
         except PermissionError:
             # Who may write the file need not be able to give another one its owner.
             renames = False
@@ -263,7 +261,7 @@ def _overwrite(fd: int, content: bytes, below: bytes = b"") -> None:
     os.ftruncate(fd, len(content))
 
 
-def _make_like(module: AnsibleModule | None, new: str, path: str) -> None:
+def _make_like(new: str, path: str) -> None:
     """Give the file new owner, mode, access list, attributes and SELinux context of the file at path."""
     there = os.stat(path)
     os.chown(new, there.st_uid, there.st_gid)
