@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Say what an unknown option of an inventory source was probably meant to be. Ansible ignores it, so a misspelt filter selects all machines."""
+"""Say what an unknown option of an inventory source was probably meant to be. Ansible would ignore it."""
 
 from __future__ import annotations
 
@@ -24,6 +24,11 @@ NGINE_IO = {
     "hostname": ("hostnames", " for the name, and `ansible_host` for the address"),
     "validate_certs": ("dangerous_no_tls_verify", ", which has the opposite meaning"),
 }
+
+
+def is_meant_as_filter(name: str, options: Collection[str], filters: Collection[str]) -> bool:
+    hint = did_you_mean(name.lower(), options)
+    return name.lower().startswith("filter") or bool(hint and hint == did_you_mean(name.lower(), filters))
 
 
 def describe_unknown_option(name: str, options: Collection[str]) -> str:

@@ -427,6 +427,21 @@ def test_projects_that_were_asked_for_are_not_left_out(double, read):
         ("ZONE: basic", ": did you mean zones?"),
         ("project: web", ": did you mean projects?"),
         ("filter_by_tags: [{key: a, value: b}]", ": the equivalent of ngine_io's option is `tags`, a dictionary."),
+        ("exlude: name == 'a'", ": did you mean exclude?"),
+        ("filters: {name: b}", "."),
+    ],
+)
+def test_a_misspelt_filter_selects_no_machine(double, read, line, hint):
+    double.add_machine("a")
+    with pytest.raises(AnsibleParserError) as caught:
+        read(line)
+    assert f"`{line.partition(':')[0]}` is not an option, and has no effect{hint} Correct" in str(caught.value)
+
+
+@pytest.mark.parametrize(
+    ("line", "hint"),
+    [
+        ("timeot: 5", ": did you mean timeout?"),
         ("api_secret: hush", ": the equivalent of ngine_io's option is `secret`."),
         ("2024: hush", "."),
     ],
@@ -439,6 +454,10 @@ def test_an_unknown_option_gets_a_warning(double, read, tmp_path, line, hint):
     assert seen.warnings == [f"{tmp_path}/cloudstack.yml: `{name}` is not an option, and has no effect{hint}"]
 
 
-def test_each_option_of_ngine_io_has_an_equivalent(double, read):
-    warnings = read(**dict.fromkeys(NGINE_IO, "x")).warnings
-    assert ["equivalent" in warning for warning in warnings] == [True] * len(NGINE_IO)
+@pytest.mark.parametrize("name", NGINE_IO)
+def test_each_option_of_ngine_io_has_an_equivalent(double, read, name):
+    if name.startswith("filter_by_"):
+        with pytest.raises(AnsibleParserError, match="equivalent"):
+            read(**{name: "x"})
+    else:
+        assert ["equivalent" in warning for warning in read(**{name: "x"}).warnings] == [True]

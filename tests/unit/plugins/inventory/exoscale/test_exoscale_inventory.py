@@ -152,6 +152,8 @@ def test_odd_rows_cost_a_warning_and_never_the_others(read, double):
         ({"ansible_host": ["default"]}, "Valid entries: public, private, network:NETWORK, ipv6[:NETWORK]."),
         ({"hostnames": ["displayname"]}, "Valid entries: name, id, tag:KEY."),
         ({"endpoint": "{{ nothing }}"}, "cannot render the template in `endpoint`"),
+        ({"filter_by_project": "x"}, "`filter_by_project` is not an option, and has no effect. Correct"),
+        ({"zone": "x"}, "`zone` is not an option, and has no effect: did you mean zones? Correct"),
     ],
 )
 def test_what_is_wrong_is_one_sentence(read, double, options, text):
@@ -204,11 +206,9 @@ def test_fields_that_are_missing_or_odd_hide_no_machine(read, double, fields, wa
 
 
 def test_an_unknown_option_gets_a_warning(read, double):
-    said = [warning.partition(": ")[2] for warning in read(api_key="x", filter_by_project="x", zone="x").warnings]
+    said = [warning.partition(": ")[2] for warning in read(api_key="x").warnings]
     assert said == [
         "`api_key` is not an option, and has no effect: the equivalent of ngine_io's option is `key`.",
-        "`filter_by_project` is not an option, and has no effect.",
-        "`zone` is not an option, and has no effect: did you mean zones?",
     ]
 
 
