@@ -3,7 +3,9 @@ breaking_changes:
   - >-
     Jobs - ``after`` needs a result of every instance, so that a second step no longer runs on two of six shards.
     The client and ``aurora_job`` refuse, and name the missing instances.
-    The scheduler prunes a large batch after an hour. If you know that it has finished, add ``--allow-missing-results``, or ``allow_missing_results: true``.
+    A one-off job no longer starts if its first step has no tasks at all. A service or a cron job still gets only a warning then.
+    The scheduler forgets tasks after two days, and a large batch after an hour. If you know that the step has finished,
+    add ``--allow-missing-results``, or ``allow_missing_results: true``.
   - >-
     Jobs - ``cron start``, ``job add`` and ``job restart`` refuse ``--bind``, unless ``--config`` gives the stored job with these values.
     They ignored it, so a backfill ran the wrong day.

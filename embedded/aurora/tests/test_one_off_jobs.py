@@ -398,6 +398,18 @@ def test_after_refuses_shards_that_were_killed_in_the_queue(shards, world, run):
     ok(run("job", "create", f"example/{TOTAL}", "a.aurora", "--allow-missing-results"))
 
 
+def test_a_second_step_does_not_start_before_its_first(shards, world, run, tmp_path):
+    text = shards.texts["a.aurora"]
+    (tmp_path / "alone.aurora").write_text(text.replace("jobs +=", "jobs ="))
+    for file in ("a.aurora", "alone.aurora"):
+        code, _out, err = run("job", "create", f"example/{TOTAL}", file)
+        assert (code, "has no result" in err, count_tasks(world)) == (4, True, 0), err
+    ok(run("job", "create", "--wait-until=FINISHED", f"example/{TOTAL}", "a.aurora", "--allow-missing-results"))
+    (tmp_path / "service.aurora").write_text(text.replace("Job(after", "Service(after"))
+    code, _out, err = run("job", "create", f"example/{TOTAL}", "service.aurora")
+    assert (code, "WARNING" in err) == (0, True), err
+
+
 def test_a_cron_job_in_after_needs_no_result_of_each_shard(shards, world, run, tmp_path):
     (tmp_path / "b.aurora").write_text(shards.texts["a.aurora"].replace("Job(", "Job(cron_schedule='0 0 29 2 *', ", 1))
     ok(run("cron", "schedule", f"example/{LOAD}", "b.aurora"))

@@ -36,12 +36,13 @@ def refuse_unfinished(command: Command, job: Job, name: str, tasks: list[Task]) 
 def refuse_missing(name: str, tasks: list[Task], awaited: Job | None) -> None:
     """A task that is killed while it waits leaves no trace. Without the job's file, only gaps are visible."""
     known = {*map(instance_of, tasks)}
-    if known and (missing := {*range(awaited["instances"] if awaited else max(known))} - known):
+    if missing := {*range(awaited["instances"] if awaited else max(known, default=1))} - known:
         raise Exit(
             FAILED,
             f"Nothing has been changed: {name} must finish first, but the scheduler has no result of its instances "
-            f"{spans(missing)}. {RUN_IT}. The scheduler prunes a large batch after an hour. If you know that these "
-            "instances have finished, add --allow-missing-results, or allow_missing_results: true in aurora_job",
+            f"{spans(missing)}. {RUN_IT}. The scheduler forgets tasks after two days, and a large batch after an hour. "
+            "If you know that these instances have finished, add --allow-missing-results, "
+            "or allow_missing_results: true in aurora_job",
         )
 
 
@@ -79,6 +80,8 @@ def check_awaited(command: Command, job: Job) -> None:
         if awaited and runs.proves_success(records.read_record(command.cluster, path), awaited, known):
             continue
         refuse_unfinished(command, job, name, tasks)
-        if not (is_cron or command.options.allow_missing_results):
+        # A service or a cron job is deployed again long after the scheduler has forgotten its migration.
+        is_next_step = not (job["service"] or "cron_schedule" in job or (awaited and awaited["service"]))
+        if (tasks or is_next_step) and not (is_cron or command.options.allow_missing_results):
             refuse_missing(name, tasks, awaited)
         warn_about_version(command, name, definitions.add_data(command.api, tasks[:1], []), awaited)
