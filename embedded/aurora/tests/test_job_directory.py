@@ -138,6 +138,19 @@ def test_nothing_changes_with_an_error_in_one_file(play, world):
     ) == (2, True)
 
 
+@pytest.mark.beyond_core
+def test_a_secret_is_hidden_after_a_job_file_has_changed_it(play, tmp_path):
+    play.write("web")
+    assert play()[0] == 0
+    text = JOB.format(name="web", seconds="%s %s", cluster="example")
+    text = text.replace("}}')", "}}' % (base64.b64encode(url.encode()).decode(), url[9:16]))")
+    (play.directory / "web.aurora").write_text(f"import base64, os\nurl = os.environ['DATABASE']\n{text}")
+    given = {"jobs_environment": {"DATABASE": "db://ann:hunter2@host"}, "jobs_bind": "version=beta"}
+    code, said = play("--check", "-v", jobs_plan_file="plan.json", **given)
+    assert (code, '"sleep (hidden) (hidden) # beta"' in said, '"sleep 60 # 1"' in said) == (0, True, True), said
+    assert "hunter2" not in said + (tmp_path / "plan.json").read_text()
+
+
 def test_secrets_are_hidden_and_an_old_plan_does_not_stay(play, tmp_path):
     def write_secrets(word):
         (tmp_path / "vault.yml").write_bytes(vault.encrypt(f"kept: in-file-{word}\n"))

@@ -8,12 +8,13 @@ import contextlib
 import functools
 import json
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 from urllib.parse import quote, quote_plus
 
 from ansible.errors import AnsibleError
 from ansible.parsing.vault import VaultHelper, is_encrypted_file
+from ansible_collections.aurora.cluster.plugins.module_utils._logins import remove_logins
 from ansible_collections.aurora.cluster.plugins.module_utils._look.masked import HIDDEN, SECRET, is_secret
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import (
     find_origin,
@@ -23,6 +24,10 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_pr
 TEXTS = ("msg", "errors", "notes", "why", "said", "lines", "away", "module_stdout", "module_stderr")
 SHORT = 6  # a shorter secret is hidden only as a whole word
 WORD = re.compile(r"""(?:\\?["'])?[^\s"'\\]+""")
+FREE_TEXT = re.compile(r'(?m)^(. *"(?:cmdline|shell_command|endpoint|value)": )(".*?)(,?)$')  # in differences
+LETTERS = re.compile(r"[^\W_]+")
+OURS = "aurora-executor-unpack"  # the command that Unpack writes
+UNKNOWN = "(hidden)"
 
 
 @functools.cache
@@ -92,7 +97,7 @@ class Secrets:
             re.escape(form) if len(form) >= SHORT else rf"(?<![^\W_]){re.escape(form)}(?![^\W_])"
             for form in sorted(forms, key=len, reverse=True)
         ]
-        self.pattern = re.compile("|".join(patterns) or "(?!)")
+        self.pattern, self.has_values = re.compile("|".join(patterns) or "(?!)"), bool(values)
 
     def hide(self, text: str) -> str:
         return self.pattern.sub(HIDDEN, text)
@@ -110,6 +115,29 @@ class Secrets:
                 shown.append(_hide_assignments(self.hide(line)))
         return "\n".join(shown)
 
+    def hide_unknown_words(self, rows: list[dict[str, Any]], sources: Iterable[str]) -> None:
+        """Keep only the words of commands that the sources have, wherever secrets are in play.
+
+        Any other word may be a secret that a job file has encoded or cut up, or that only the old version had.
+        """
+        rows = [row for row in rows if row["change"] and (self.has_values or _moves_secret(row["change"]))]
+        known = {*LETTERS.findall(f"{OURS} {HIDDEN}"), *map(str, range(1000))}
+        for text in sources if rows else ():
+            known.update(LETTERS.findall(text))
+
+        def hide_word(word: re.Match[str]) -> str:
+            return word[0] if known.issuperset(LETTERS.findall(word[0])) else UNKNOWN
+
+        def hide_text(line: re.Match[str]) -> str:
+            try:
+                text = json.loads(line[2])
+            except ValueError:  # a secret has taken a part of an escape with it
+                text = UNKNOWN
+            return line[1] + json.dumps(re.sub(r"""[^\s"'=]+""", hide_word, text)) + line[3]
+
+        for row in rows:
+            row["change"] = FREE_TEXT.sub(hide_text, row["change"])
+
     def hide_in_answer(self, value: Any, name: str = "") -> Any:
         """Return an answer of the module with secrets hidden in its texts. Keys, states and paths stay as they are."""
         if isinstance(value, dict):
@@ -121,6 +149,12 @@ class Secrets:
         return self.hide(value) if isinstance(value, str) and name in TEXTS else value
 
 
+def _moves_secret(change: str) -> bool:
+    """Return whether the new version reads more of the role's secrets, which the old version may have had in a command."""
+    signs = [line[0] for line in change.split("\n") for _use in range(line.count("AURORA_SECRETS"))]
+    return signs.count("+") > signs.count("-")
+
+
 def _name_field(line: str) -> str:
     """Return `"cmdline": ` for a line of differences, or an empty string for an item of a list."""
     found = re.match(r'.\s*("[^"]*": )', line)
@@ -128,9 +162,9 @@ def _name_field(line: str) -> str:
 
 
 def _hide_assignments(line: str) -> str:
-    """Hide the value in TOKEN=VALUE, also if this run was not given the value."""
+    """Hide the value in TOKEN=VALUE and the login of a URL, also if this run was not given them."""
     for found in reversed([*SECRET.finditer(line)]):
         value = WORD.match(line, found.end()) if found[0].endswith("=") else None
         if value and is_secret(found[0][:-1], value[0]):
             line = f"{line[: value.start()]}{HIDDEN}{line[value.end() :]}"
-    return line
+    return remove_logins(line, f"{HIDDEN}@")

@@ -23,3 +23,19 @@ def test_a_secret_is_hidden_in_an_address_and_in_a_command(change):
     secret = "!correct' horse/^"
     shown = Secrets({secret}).hide_in_change(f'+ "cmdline": {json.dumps(f"run {change(secret)} now")}')
     assert ("correct" in shown, "horse" in shown, "now" in shown) == (False, False, True), shown
+
+
+@pytest.mark.parametrize(
+    ("secrets", "old", "new", "shown"),
+    [
+        ({"other"}, "run --key hunter2 now", "run now", "run (hidden) (hidden) now"),
+        (set(), "run hunter2", "run $AURORA_SECRETS", "run (hidden)"),
+        (set(), "run db://ann:hunter2@host/shop", "run", "run db://(secret)@host/shop"),
+        (set(), "run $AURORA_SECRETS former", "run $AURORA_SECRETS", "run $AURORA_SECRETS former"),
+    ],
+)
+def test_the_old_line_does_not_show_a_secret_that_was_taken_out(secrets, old, new, shown):
+    hider = Secrets(secrets)
+    rows = [{"change": hider.hide_in_change(f'-  "cmdline": "{old}",\n+  "cmdline": "{new}",')}]
+    hider.hide_unknown_words(rows, [f"Process(cmdline='{new}')"])
+    assert rows == [{"change": f'-  "cmdline": "{shown}",\n+  "cmdline": "{new}",'}]
