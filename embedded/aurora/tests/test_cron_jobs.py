@@ -2,6 +2,7 @@
 """Cron jobs of the embedded scheduler, through Aurora's calls."""
 
 import datetime
+import os
 from types import SimpleNamespace
 
 import pytest
@@ -101,6 +102,25 @@ def test_a_restore_repeats_no_run(server, clock, monkeypatch, tmp_path):
     clock.now += 300
     server.turn()
     assert list_states(server) == ["RUNNING"]
+
+
+def test_a_restore_starts_a_run_that_became_due_after_the_stop_once(server, clock, monkeypatch, tmp_path):
+    ok(server.call("scheduleCronJob", description=make_cron(schedule="*/5 * * * *")))
+    monkeypatch.setattr(cron, "RESTORE_RECORD", tmp_path)
+    os.utime(tmp_path, (NOON + 590, NOON + 590))
+    clock.now += 610
+    for _leader in range(2):
+        server.scheduler.crons = cron.Crons(server.scheduler)
+        server.turn()
+        assert list_states(server) == ["RUNNING"]
+
+
+def test_a_restore_drops_the_run_that_waited_at_the_backup(collision, monkeypatch, tmp_path):
+    for record in (tmp_path, tmp_path / "removed"):
+        monkeypatch.setattr(cron, "RESTORE_RECORD", record)
+        collision.scheduler.crons = cron.Crons(collision.scheduler)
+        collision.turn()
+        assert list_states(collision) == ["KILLED"]
 
 
 @pytest.mark.parametrize(("behind", "new_leader"), [(5, True), (89, True), (89, False)])

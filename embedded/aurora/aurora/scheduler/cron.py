@@ -68,6 +68,14 @@ def find_zone(name: str) -> datetime.tzinfo:
         return find_zone("GMT")
 
 
+def find_restore_time() -> float:
+    """Return when an unfinished restore replaced the state, or 0. It writes its record again while all schedulers are stopped."""
+    try:
+        return min(os.path.getmtime(RESTORE_RECORD), time.time())
+    except OSError:
+        return 0
+
+
 class Crons:
     def __init__(self, scheduler: Any) -> None:
         self.scheduler, self.store = scheduler, scheduler.store
@@ -76,21 +84,25 @@ class Crons:
         self.due: dict[str, float] = {}  # path -> the time of its next run
         self.waiting: dict[str, Fields] = {}  # path -> the template of a run that waits for the end of the run before
         self.last_tick = time.time()
+        restored = find_restore_time()
         for path in self.known:
-            if os.path.exists(RESTORE_RECORD):  # a run that was due or waiting may have run since the backup
-                self.plan_run(path)
-            else:
-                self.resume_runs(path)
+            self.resume_runs(path, restored)
+            if restored:  # for a leader after the restore
+                self.save_runs(path)
 
-    def resume_runs(self, path: str) -> None:
-        """Continue from the stored plan, which another leader or another clock has made."""
+    def resume_runs(self, path: str, restored: float = 0) -> None:
+        """Continue from the stored plan, which another leader or another clock has made.
+
+        A run that was waiting, or due before the time `restored`, may have run since the backup.
+        """
         stored = self.store.tables["runs"].get(path, {})
-        if stored.get("waiting"):
+        if stored.get("waiting") and not restored:
             self.waiting[path] = stored["waiting"]
         schedule, now = parse_schedule(self.known[path]["cronSchedule"]), time.time()
         upcoming = find_next_run(schedule, now, self.zone)
         if stored and stored["due"] <= upcoming:  # a run may have been missed
-            self.due[path] = max(stored["due"], find_next_run(schedule, now - LATEST_START, self.zone))
+            earliest = max(now - LATEST_START, restored)
+            self.due[path] = max(stored["due"], find_next_run(schedule, earliest, self.zone))
         elif stored and stored["due"] == find_next_run(schedule, upcoming, self.zone):  # the upcoming run has started
             self.due[path] = stored["due"]
         else:
