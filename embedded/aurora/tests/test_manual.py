@@ -8,7 +8,7 @@ import re
 
 import pytest
 from conftest import REPO, SOURCE
-from test_executor_task import log, run_task  # noqa: F401 - a fixture
+from one_task import log, run_task  # noqa: F401 - a fixture
 
 # The stop comes while `cat` waits in the middle of a line.
 WRITER = r"printf '/srv/shop/old\n/srv'; touch up; exec cat unending"
