@@ -40,6 +40,7 @@ from upstream import start_upstream, unpack_upstream
 
 FILES = Path(__file__).parents[3] / "roles/aurora_scheduler/files"
 JAVAS = {Path(java).resolve() for java in ("/usr/lib/jvm/default-java/bin/java", shutil.which("java"))}
+ZOOKEEPER_PASSWORD = "not-for-the-journal"
 JOBS = f"""
 serve = Process(name="serve", cmdline="sleep 900; : {ARGUMENT}")
 task = SequentialTask(processes=[Unpack("app"), serve], resources=Resources(cpu=0.1, ram=64 * MB, disk=16 * MB))
@@ -71,6 +72,7 @@ def guarded(installed, request):
             "-shiro_realm_modules=INI_AUTHNZ",
             f"-shiro_ini_path={logins}",
             "-offer_filter_duration=0secs",
+            f"-zk_digest_credentials=aurora:{ZOOKEEPER_PASSWORD}",
             JAVA_HOME=str(starter),
             AURORA_JAVA_HOME=str(request.param.parents[1]),
             AURORA_ADMIN_PAGES="closed",
@@ -118,6 +120,12 @@ def marked(guarded):
 
 def test_the_guard_is_loaded(url):
     assert json.loads(get(f"{url}/vars.json")[1])["aurora_cluster_guard_loaded"] == 1
+
+
+def test_the_log_has_the_flags_but_not_the_password(guarded):
+    log = (guarded.base / "upstream.log").read_text()
+    assert "-zk_endpoints: " in log
+    assert ZOOKEEPER_PASSWORD not in log
 
 
 def test_reading_needs_a_login(url):

@@ -2,6 +2,11 @@
 // GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 package aurora.cluster;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.spi.FilterReply;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.html.HtmlEscapers;
@@ -70,9 +75,18 @@ import org.apache.shiro.web.filter.mgt.FilterChainResolver;
 import org.apache.thrift.TBase;
 import org.apache.thrift.TFieldIdEnum;
 import org.apache.thrift.meta_data.FieldMetaData;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
 
 /** Closes holes of the upstream scheduler. guard_loader.py loads it. */
 public class SchedulerGuard extends ServletModule {
+  // The scheduler loads this class while it parses its flags, and then logs them all.
+  static {
+    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext) {
+      ((LoggerContext) LoggerFactory.getILoggerFactory()).addTurboFilter(new PasswordFilter());
+    }
+  }
+
   @Override
   protected void configureServlets() {
     checkCalls();
@@ -186,6 +200,14 @@ public class SchedulerGuard extends ServletModule {
         throw new IllegalStateException(other);
       }
     });
+  }
+
+  /** Keeps the password for ZooKeeper out of the journal. */
+  static class PasswordFilter extends TurboFilter {
+    @Override
+    public FilterReply decide(Marker marker, Logger logger, Level level, String message, Object[] values, Throwable error) {
+      return message != null && message.startsWith("-zk_digest_credentials:") ? FilterReply.DENY : FilterReply.NEUTRAL;
+    }
   }
 
   /** Takes other roles' executor data and event messages out of one response. It goes by structures, so it covers every call. */
