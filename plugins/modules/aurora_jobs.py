@@ -200,6 +200,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports impo
 from ansible_collections.aurora.cluster.plugins.module_utils._jobs.stderr import read_stderr
 from ansible_collections.aurora.cluster.plugins.module_utils._jobs.users import find_missing_users
 from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import credentials
+from ansible_collections.aurora.cluster.plugins.module_utils._look.secret_marks import UNFINISHED
 from ansible_collections.aurora.cluster.plugins.module_utils._netrc import use_root_home
 
 PYTHON = "/usr/bin/python3"  # as the clients begin
@@ -306,6 +307,12 @@ def main() -> None:
         module.fail_json(msg="Nothing has been changed. at_once (jobs_at_once) must be at least 1.")
     if module.params["pending_timeout"] < 0:
         module.fail_json(msg="Nothing has been changed. pending_timeout (jobs_pending_timeout) must not be negative.")
+    # The records of one-off jobs may still be the backup's, so a migration could run again.
+    if "archive" in (module.params["step"] or {}) and os.path.exists(UNFINISHED["restore"]):
+        module.fail_json(
+            msg="Nothing has been changed. A run of aurora.cluster.restore has not finished. "
+            "aurora.cluster.status prints the command that finishes it."
+        )
     use_root_home()
     client, step, wanted = Client(module), module.params["step"] or {}, module.params
     if "stderr" in step:

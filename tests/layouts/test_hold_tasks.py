@@ -31,6 +31,8 @@ def test_the_agents_start_after_the_tasks_are_held_back(cluster):
     last = {tuple(event.split()[1:]): event.split()[0] for event in interruptions.read_journal(cluster)}
     assert {verb for (unit, _host), verb in last.items() if unit == "mesos-agent"} == {"stop"}
     assert {verb for (unit, _host), verb in last.items() if unit == "aurora-scheduler"} == {"start"}
+    (jobs := cluster.home / "none.aurora").write_text("jobs = []\n")
+    check_refusal(cluster.play("jobs", Run(), "-e", f"jobs_from={jobs}"), "restore has not finished")
 
     said = interruptions.follow_status(cluster, "restore")
     assert said.rindex("Add the newer records") < said.index("PLAY [Deploy the Aurora schedulers]")
