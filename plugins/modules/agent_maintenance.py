@@ -23,8 +23,8 @@ options:
       - With V(active), they get tasks again.
       - With V(gone), they are deregistered from Mesos. Stop the agents first, because an agent that is V(gone) can never register again under its id.
       - With V(settled), the services run that this run has moved off the agents. Use it after the agents' return.
-      - The action plugin uses the other values. V(checked) only checks the free resources, and lists the tasks.
-        With V(closed), the agents keep their tasks and get no new ones. V(open) undoes V(closed).
+      - V(checked) only checks the free resources, and lists the tasks.
+      - The action plugin uses the other values. With V(closed), the agents keep their tasks and get no new ones. V(open) undoes V(closed).
     type: str
     choices: [drained, active, gone, settled, checked, closed, open]
     required: true
@@ -129,8 +129,8 @@ overridden:
   elements: str
   version_added: 1.0.0
 services:
-  description: The moved tasks of the services that ran well before.
-  returned: when O(state=drained), except in check mode
+  description: The agents' tasks of the services that run well.
+  returned: when O(state=checked)
   type: list
   elements: dict
   version_added: 3.0.0

@@ -52,7 +52,7 @@ options:
     elements: str
     version_added: 1.0.0
   moved:
-    description: The tasks of services that the drain has moved. A resumed update waits for them, although they are failing at its start.
+    description: The tasks of services that the drain moves. A resumed update waits for them, although they are failing at its start.
     type: list
     elements: dict
     default: []

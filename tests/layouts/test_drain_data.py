@@ -7,6 +7,7 @@ import json
 import shlex
 
 import pytest
+from layouts.interruptions import kill_before
 from layouts.inventories import Layout
 from layouts.runs import Run
 
@@ -74,3 +75,12 @@ def test_files_that_may_stay_only_warn_and_a_check_names_what_starts_over(play):
     status, said = play("aurora.cluster.drain", "-e", "machines=two", "--check", files_may_stay="yes")
     assert (status, "The files in two:/srv/shop stay behind" in said) == (0, True), said
     assert "(mesos_slave_drain_wait): shop/prod/orders/0 on two (" in said
+
+
+def test_an_update_notes_the_services_before_it_moves_them(cluster, play):
+    service = {**TASK["assignedTask"], "task": {**TASK["assignedTask"]["task"], "isService": True}}
+    cluster.run_command("two", f"echo {shlex.quote(json.dumps([{**TASK, 'assignedTask': service}]))} >{NOTES}/tasks")
+    options = "-e", "update_machines_reboot=always update_machines_only=two"
+    kill_before(cluster, "1 aurora.cluster.mesos_slave : Drain the Mesos agents", "update_machines", *options)
+    note = json.loads(cluster.run_command("two", "cat /var/lib/aurora-cluster/update.json"))
+    assert [task["name"] for task in note["moved"]] == ["shop/prod/orders/0"]

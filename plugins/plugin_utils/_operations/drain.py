@@ -43,7 +43,6 @@ class Drain:
             warn_of_problems(self.find_problems(self.tasks))
         result = dict(self.answers[-1])
         result["changed"] = any(answer.get("changed") for answer in self.answers)
-        result["services"] = [task for task in self.tasks if is_required(task)]
         result["waited"] = sum(answer.get("waited", 0) for answer in self.answers)
         for key in ("unknown", "overridden", "warnings"):
             if entries := [entry for answer in self.answers for entry in answer.get(key, [])]:
@@ -51,6 +50,12 @@ class Drain:
         if result.get("failed") and self.closed:
             result["msg"] = f"{result['msg'].rstrip('.')}. {self.reopen_agents()}"
         return result
+
+    def list_services(self) -> Answer:
+        """Return the tasks that must run again after the drain, so that a playbook can note them before any of them moves."""
+        checked = self.reach_state("checked", self.agents)
+        tasks = mark_failing(checked.get("tasks", []), list_excused(checked.get("failing", [])))
+        return {**checked, "services": [task for task in tasks if is_required(task)]}
 
     def succeeds(self, answer: Answer) -> bool:
         self.answers.append(answer)
@@ -97,10 +102,9 @@ class Drain:
             Display().warning(
                 f"The drain stops these one-off and cron tasks, and they start over: {describe_ages(unfinished)}."
             )
+        failing = list_excused(failing)
+        self.tasks = mark_failing(self.tasks, failing)
         with open_record() as record:
-            # A crash after an earlier move of this run is no excuse.
-            failing = [name for name in failing if name_job(name) not in record.recovered]
-            self.tasks = [{**task, "failing": task["name"] in failing, "required": False} for task in self.tasks]
             record.add_batch(self.agents, self.tasks)
             record.excused += failing
         for turn in [[agent] for agent in self.agents] if self.in_turn else [self.agents]:
@@ -154,6 +158,16 @@ class Drain:
             f"{describe_problems(problems)} Find the reason with `aurora job status`, or continue with -e mesos_slave_drain_overload=true."
         )
         return {"failed": True, "msg": message}
+
+
+def list_excused(failing: list[str]) -> list[str]:
+    """A crash after an earlier move of this run is no excuse."""
+    with open_record() as record:
+        return [name for name in failing if name_job(name) not in record.recovered]
+
+
+def mark_failing(tasks: list[Task], failing: list[str]) -> list[Task]:
+    return [{**task, "failing": task["name"] in failing, "required": False} for task in tasks]
 
 
 def is_required(task: Task) -> bool:

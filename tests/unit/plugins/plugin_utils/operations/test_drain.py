@@ -253,7 +253,8 @@ def test_a_crash_that_the_run_has_caused_is_no_excuse_later(cluster):
 @pytest.mark.parametrize("mended", [False, True])
 def test_a_second_update_judges_the_service_that_stopped_the_first(cluster, mended, monkeypatch, tmp_path):
     cluster.add("web", "a", lasts={"c": 4})
-    moved = cluster.act("drained", rolling=True)["services"]
+    moved = cluster.act("checked")["services"]
+    cluster.act("drained", rolling=True)
     cluster.act("active")
     assert cluster.act("settled", timeout=100)["failed"]
 
