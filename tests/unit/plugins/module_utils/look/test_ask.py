@@ -83,6 +83,13 @@ def test_a_restarted_scheduler_is_healthy_only_if_the_state_of_its_log_can_be_re
         assert ask.ask_member("aurora_scheduler", {**member, "needs_log": True})["healthy"] == healthy
 
 
+def test_the_embedded_scheduler_from_an_archive_needs_no_log():
+    figures = {"framework_registered": 1, "scheduler_version": "0.22.0+embedded22"}
+    with daemon({"/leaderhealth": (200, {}), METRICS: (404, {}), "/vars.json": (200, figures)}) as port:
+        member = {"host": "127.0.0.1", "ports": [port], "library_port": port, "needs_log": True}
+        assert ask.ask_member("aurora_scheduler", member)["healthy"]
+
+
 def test_masters_and_schedulers_tell_how_many_vote():
     """Upstream's documentation of registrar/log/ensemble_size: it must stay below twice the quorum."""
     metrics = {"registrar/log/ensemble_size": 3.0, "log/ensemble_size": 5.0}
