@@ -23,10 +23,10 @@ def of_program(path: str) -> str:
 
 
 def started_by(unit: str) -> str:
-    """Return the path of the program that a unit file starts; "" if there is no such file."""
+    """Return the path of the program that a unit file starts, also through the tunnel to ZooKeeper; "" if there is no such file."""
     try:
         with open(unit, encoding="utf-8", errors="replace") as stream:
-            program = re.search(r"^ExecStart=[-@:+!]*(\S+)", stream.read(), re.MULTILINE)
+            program = re.search(r"^ExecStart=[-@:+!]*(?:.*/zookeeper_tunnel\.py )?(\S+)", stream.read(), re.MULTILINE)
     except OSError:
         return ""
     return program[1] if program else ""

@@ -76,3 +76,12 @@ def test_each_case_is_named(judge, component, settings, more, kind, words):
     said = judge(component, settings, **more)
     assert said.partition(":")[0] == kind
     assert words in said
+
+
+@pytest.mark.parametrize("tunnel", ["", "/usr/bin/python3 -BES /usr/local/lib/cluster-master/zookeeper_tunnel.py "])
+@pytest.mark.parametrize(("program", "is_embedded"), [("libexec/mesos/mesos", True), ("bin/clusterd", False)])
+def test_the_embedded_master_is_recognised_behind_its_tunnel(tmp_path, monkeypatch, tunnel, program, is_embedded):
+    (tmp_path / "mesos-master").symlink_to(program)
+    (tmp_path / "master.service").write_text(f"[Service]\nExecStart={tunnel}{tmp_path}/mesos-master\n")
+    monkeypatch.setattr(mesos_senders.look, "UNITS", str(tmp_path))
+    assert mesos_senders.is_embedded("master.service") == is_embedded
