@@ -121,7 +121,7 @@ def test_the_first_run_creates_the_cluster_and_its_encrypted_secrets():
     commit()
     kept = subprocess.check_output(["git", "ls-files", "inventory/.secrets"], cwd=CHECKOUT, text=True).split()
     secrets = [name for name in kept if not name.endswith((".crt", ".gitignore", "/.inventory"))]
-    assert (CHECKOUT / "inventory/.secrets/.inventory").read_text() == "hosts.yml\n"
+    assert (CHECKOUT / "inventory/.secrets/.inventory").read_text() == "hosts.yml\nexample\n"
     assert "inventory/.secrets/operator" in secrets
     assert [name for name in secrets if not (CHECKOUT / name).read_text().startswith("$ANSIBLE_VAULT")] == []
 
