@@ -58,8 +58,13 @@ class Daemon:
     def __init__(self, name: str, command: list, directory: pathlib.Path, environment: dict | None = None):
         self.log = directory / f"{name}.log"
         with open(self.log, "ab") as log:
+            self.earlier = log.tell()
             settings = {**clean_environment(), **(environment or {})}
             self.process = subprocess.Popen(command, cwd=directory, env=settings, stdout=log, stderr=log)
+
+    def wait_for_mesos(self) -> None:
+        """A request during the start of a master or an agent can stay unanswered, or crash it."""
+        wait_for("the daemon's start", lambda: b" started on " in self.log.read_bytes()[self.earlier :])
 
     def stop(self, number: int = signal.SIGTERM) -> int:
         if self.process.poll() is None:
@@ -96,6 +101,7 @@ class Cluster:
             *((f"--zk={self.masters}", "--quorum=1") if self.masters != self.master_address else ()),
         ]
         self.master = Daemon("master", command, self.directory)
+        self.master.wait_for_mesos()
         wait_for("the master leads", lambda: self.get("/state").get("elected_time"))
 
     def start_agent(self) -> None:
@@ -109,6 +115,7 @@ class Cluster:
             "--executor_reregistration_timeout=15secs",  # as the role: on a busy computer, Mesos' 2 s cost the task
         ]
         self.agent = Daemon("agent", command, self.directory)
+        self.agent.wait_for_mesos()
         wait_for("the agent is registered", self.agent_is_active)
 
     def agent_is_active(self) -> bool:

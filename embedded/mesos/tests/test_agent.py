@@ -37,6 +37,7 @@ def test_resource_providers_need_a_login_unless_the_user_has_some(root, tmp_path
     try:
         cluster.start_master()
         cluster.agent = Daemon("agent", command, tmp_path)
+        cluster.agent.wait_for_mesos()
         wait_for("the agent", lambda: cluster.get("/metrics/snapshot", f"{ADDRESS}:{port}").get("slave/registered"))
         assert {post(port, path) for path in PATHS} <= statuses
     finally:

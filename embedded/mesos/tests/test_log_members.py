@@ -77,6 +77,7 @@ def start(root, tmp_path):
         def start_master(*arguments):
             master = Master(root, tmp_path, *arguments)
             stack.callback(master.daemon.stop)
+            master.daemon.wait_for_mesos()
             return master
 
         yield start_master

@@ -54,6 +54,7 @@ def start_master(root, directory, **more):
     }
     process = Daemon("tls", [*command, f"--hostname={ADDRESS}"], directory, settings | more)
     try:
+        process.wait_for_mesos()
         wait_for("the master leads, over TLS", lambda: found.get("/state")["leader"])
         yield found
     finally:
