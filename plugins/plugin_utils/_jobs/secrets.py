@@ -4,9 +4,11 @@
 
 from __future__ import annotations
 
+import base64
 import contextlib
 import functools
 import json
+import os
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
@@ -14,6 +16,7 @@ from urllib.parse import quote, quote_plus
 
 from ansible.errors import AnsibleError
 from ansible.parsing.vault import VaultHelper, is_encrypted_file
+from ansible_collections.aurora.cluster.plugins.module_utils._generated_passwords import identify_generated
 from ansible_collections.aurora.cluster.plugins.module_utils._logins import remove_logins
 from ansible_collections.aurora.cluster.plugins.module_utils._look.masked import HIDDEN, SECRET, is_secret
 from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_private import (
@@ -81,8 +84,19 @@ def find_secrets(given: list[dict[str, str]], written: list[Any], task_vars: Map
     return {secret.strip() for secret in secrets} - {""}
 
 
+def _list_encodings(value: str) -> Iterator[str]:
+    """Yield a value in hexadecimal, and the letters that it has in base64 at any place of a longer text, such as a login."""
+    data = os.fsencode(value)
+    yield from (data.hex(), data.hex().upper())
+    for before in range(3):
+        first, last = (before * 4 + 2) // 3, (before + len(data)) * 4 // 3  # the others share bits with its neighbours
+        for encode in (base64.b64encode, base64.urlsafe_b64encode):
+            yield encode(bytes(before) + data)[first:last].decode()
+
+
 class Secrets:
     def __init__(self, values: set[str]) -> None:
+        encoded = {form for value in values if len(value) >= SHORT for form in _list_encodings(value)}
         values = values | {
             line.strip() for value in values for line in value.splitlines() if len(line.strip()) >= SHORT
         }
@@ -95,7 +109,7 @@ class Secrets:
         forms = {form for value in values for form in (value, json.dumps(value)[1:-1], repr(value)[1:-1])}
         patterns = [
             re.escape(form) if len(form) >= SHORT else rf"(?<![^\W_]){re.escape(form)}(?![^\W_])"
-            for form in sorted(forms, key=len, reverse=True)
+            for form in sorted(forms | encoded, key=len, reverse=True)
         ]
         self.pattern, self.has_values = re.compile("|".join(patterns) or "(?!)"), bool(values)
 
@@ -120,7 +134,7 @@ class Secrets:
 
         Any other word may be a secret that a job file has encoded or cut up, or that only the old version had.
         """
-        rows = [row for row in rows if row["change"] and (self.has_values or _moves_secret(row["change"]))]
+        rows = [row for row in rows if row["change"] and (self.has_values or _had_secret(row["change"]))]
         known = {*LETTERS.findall(f"{OURS} {HIDDEN}"), *map(str, range(1000))}
         for text in sources if rows else ():
             known.update(LETTERS.findall(text))
@@ -149,10 +163,10 @@ class Secrets:
         return self.hide(value) if isinstance(value, str) and name in TEXTS else value
 
 
-def _moves_secret(change: str) -> bool:
-    """Return whether the new version reads more of the role's secrets, which the old version may have had in a command."""
+def _had_secret(change: str) -> bool:
+    """Return whether a generated password shows, or the new version reads more of the role's secrets, which the old one may have had in a command."""
     signs = [line[0] for line in change.split("\n") for _use in range(line.count("AURORA_SECRETS"))]
-    return signs.count("+") > signs.count("-")
+    return signs.count("+") > signs.count("-") or bool(identify_generated(change))
 
 
 def _name_field(line: str) -> str:

@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import base64
 import json
 import shlex
 from urllib.parse import quote, quote_plus
@@ -10,6 +11,7 @@ from urllib.parse import quote, quote_plus
 import pytest
 from ansible.errors import AnsibleActionFail
 from ansible_collections.aurora.cluster.plugins.action.aurora_jobs import read_options
+from ansible_collections.aurora.cluster.plugins.module_utils._generated_passwords import generate_password
 from ansible_collections.aurora.cluster.plugins.plugin_utils._jobs.secrets import Secrets
 
 
@@ -25,11 +27,23 @@ def test_a_secret_is_hidden_in_an_address_and_in_a_command(change):
     assert ("correct" in shown, "horse" in shown, "now" in shown) == (False, False, True), shown
 
 
+@pytest.mark.parametrize("before", [b"", b"a:", b"an:", b"anna:", b"bob:"])
+@pytest.mark.parametrize("encode", [base64.b64encode, base64.urlsafe_b64encode, base64.b16encode])
+@pytest.mark.parametrize("secret", ["?horse>>battery?", "~pferd~ülä", "hunter2"])
+def test_an_error_and_a_tasks_output_hide_an_encoded_secret(secret, encode, before):
+    text = f"rejected Basic {encode(before + secret.encode()).decode()}"
+    shown = Secrets({secret}).hide_in_answer({"errors": [text], "lines": [text]})
+    start, hidden, rest = shown["errors"][0].partition("(secret)")
+    assert (shown["lines"], hidden, len(rest.rstrip("=")) <= 1) == (shown["errors"], "(secret)", True)
+    assert len(start) <= len("rejected Basic ") + len(encode(before))
+
+
 @pytest.mark.parametrize(
     ("secrets", "old", "new", "shown"),
     [
         ({"other"}, "run --key hunter2 now", "run now", "run (hidden) (hidden) now"),
         (set(), "run hunter2", "run $AURORA_SECRETS", "run (hidden)"),
+        pytest.param(set(), f"run {generate_password()}", "run", "run (hidden)", id="generated"),
         (set(), "run db://ann:hunter2@host/shop", "run", "run db://(secret)@host/shop"),
         (set(), "run $AURORA_SECRETS former", "run $AURORA_SECRETS", "run $AURORA_SECRETS former"),
     ],
