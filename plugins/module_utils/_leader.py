@@ -13,7 +13,8 @@ from ansible_collections.aurora.cluster.plugins.module_utils._aurora_api import 
 from ansible_collections.aurora.cluster.plugins.module_utils._aurora_api.replies import (
     Absent,
     Declined,
-    get_result,
+    content,
+    get_response,
     read_reply,
 )
 from ansible_collections.aurora.cluster.plugins.module_utils._look.fetch import Refused, fetch
@@ -32,7 +33,7 @@ MEMBER = {
 
 def ask(host: str, port: int, call: str, arguments: dict, proxy_port: int | None = None) -> dict:
     """Return the result of a call to one scheduler, or {} if the reply has no result. Raises the same errors as answer_to."""
-    return get_result(lambda name: answer_to(host, port, name, arguments, proxy_port), call)
+    return content(get_response(lambda name: answer_to(host, port, name, arguments, proxy_port), call))
 
 
 def answer_to(host: str, port: int, call: str, arguments: dict, proxy_port: int | None = None) -> dict:

@@ -67,15 +67,15 @@ def read_reply(scheduler: str, status: int, body: bytes) -> Response:
     return response
 
 
-def get_result(send: Callable[[str], Response], call: str) -> dict[str, Any]:
-    """Return the result of send(call). Upstream fails in getTasksWithoutConfigs if one task is a container without an executor."""
+def get_response(send: Callable[[str], Response], call: str) -> Response:
+    """Return send(call). Upstream fails in getTasksWithoutConfigs if one task is a container without an executor."""
     crashes = (Crashed, wire.Malformed, http.client.IncompleteRead)  # a long answer breaks off
     try:
-        return content(send(call))
+        return send(call)
     except (OSError, *crashes) as error:
         if call != "getTasksWithoutConfigs" or not isinstance(error.__cause__ or error, crashes):
             raise
-    result = content(send("getTasksStatus"))
-    for task in result.get("tasks", []):
+    response = send("getTasksStatus")
+    for task in content(response).get("tasks", []):
         task["assignedTask"]["task"].get("executorConfig", {}).pop("data", None)
-    return result
+    return response

@@ -71,7 +71,7 @@ def call(url: str, name: str, **arguments: object) -> Fields:
         return replies.read_reply("the scheduler", *request(url, post))
 
     try:
-        return dict(replies.get_result(send, name))
+        return dict(replies.content(replies.get_response(send, name)))
     except replies.Absent as error:
         raise AbsentError from error
     except replies.Declined as error:

@@ -10,7 +10,7 @@ import urllib.parse
 from typing import Any
 
 from ..protocol import wire
-from ..protocol.replies import content, is_ok, is_transient, words
+from ..protocol.replies import Crashed, content, get_response, is_ok, is_transient, words
 from .clusters import clusters, connect, describe_login, find_scheduler, follow_redirect, homes
 from .exit_codes import API_ERROR, AUTH, NETWORK, TIMEOUT, Exit, tell
 from .hidden import refuse_hidden
@@ -36,10 +36,6 @@ ROUNDING = (
 
 class Unreached(ConnectionRefusedError):
     """No scheduler has taken the call."""
-
-
-class Crashed(ConnectionResetError):
-    """The scheduler has answered with HTTP 500."""
 
 
 def is_near_quota(reason: str) -> bool:
@@ -93,20 +89,21 @@ class Api:
     def request(self, name: str, **arguments: Any) -> dict[str, Any]:
         """Return the scheduler's Response. Raises Exit where there is none in time."""
         refuse_hidden(arguments)
-        body = wire.pack(wire.Message(name, wire.CALL, 0, arguments))
+
+        def send(call: str) -> dict[str, Any]:
+            return self.send(call, wire.pack(wire.Message(call, wire.CALL, 0, arguments)))
+
         begun, attempts, told = time.monotonic(), 0, ""
         while True:
             try:
-                response = self.send(name, body)
+                response = get_response(send, name)
                 if not self.answered:
                     self.recognise(response)
                 self.answered = True
                 if not is_transient(response):
                     return response
                 reason = f"Scheduler {self.url} is not ready: {words(response)}"
-            except (OSError, http.client.HTTPException) as error:
-                if name == "getTasksWithoutConfigs" and isinstance(error, (Crashed, http.client.IncompleteRead)):
-                    return self.request_whole_tasks(arguments["query"])
+            except (OSError, http.client.HTTPException, Crashed) as error:
                 reason = str(error) if isinstance(error, ConnectionRefusedError) else f"Scheduler {self.url}: {error}"
                 if not isinstance(error, ConnectionRefusedError) and not name.startswith(REPEATABLE):
                     text = (
@@ -124,13 +121,6 @@ class Api:
                 tell(f"{reason}; retrying for up to {limit} s")
             self.url, attempts, told = None, attempts + 1, reason
             time.sleep(min(attempts, LONGEST_PAUSE))
-
-    def request_whole_tasks(self, query: dict[str, Any]) -> dict[str, Any]:
-        """Stand in for getTasksWithoutConfigs. Upstream fails in that call if one task is a container without an executor."""
-        response = self.request("getTasksStatus", query=query)
-        for task in content(response).get("tasks", []):
-            task["assignedTask"]["task"].get("executorConfig", {}).pop("data", None)
-        return response
 
     def recognise(self, response: dict[str, Any]) -> None:
         """Tell of a scheduler that says it is another cluster's: a name may mean another machine here than in its cluster."""
