@@ -40,6 +40,9 @@
 - name: Deploy the Mesos agents
   ansible.builtin.import_playbook: plays/deploy_agents.yml
 
+- name: Drain and re-register the Mesos agents
+  ansible.builtin.import_playbook: plays/renew_agents.yml
+
 - name: Check the Mesos agents
   ansible.builtin.import_playbook: verify.yml
   vars:

@@ -11,32 +11,3 @@
   become: true
   vars: {_run_rollout: in_order}
   roles: [aurora.cluster.mesos_slave]
-
-# Only an operation, such as aurora.cluster.reconfigure, plans that an agent is drained and becomes a new agent.
-- name: Drain and re-register the Mesos agents (canary first, then in batches)
-  hosts: "{{ query('aurora.cluster.plan', 'renewed_agents') }}"
-  serial: "{{ hostvars | default({}) | aurora.cluster.setting(groups, 'mesos_slave_serial') }}"
-  gather_facts: false
-  strategy: ansible.builtin.linear
-  any_errors_fatal: true
-  become: true
-  vars: {_run_rollout: in_order}
-  pre_tasks:
-    - name: Check the earlier batches
-      ansible.builtin.import_tasks: ../../roles/_common/tasks/rollout/check_batches.yml
-
-    - name: Drain the agent and discard its registration
-      ansible.builtin.include_role:
-        name: aurora.cluster.mesos_slave
-        tasks_from: leave
-      vars:
-        __mesos_slave_planned: true
-        __mesos_slave_rolling: true
-  roles: [aurora.cluster.mesos_slave]
-  post_tasks:
-    - name: Wait for the moved services
-      ansible.builtin.include_role:
-        name: aurora.cluster.mesos_slave
-        tasks_from: _wait_for_services
-      vars:
-        __mesos_slave_former_names: "{{ __mesos_slave_drained.agents }}"

@@ -29,8 +29,8 @@ class ActionModule(Action):
         _checked, self.options = self.validate_argument_spec(OPTIONS)
         state, agents = self.options["state"], self.options["agents"]
         drain = Drain(self.options, self.reach_state, self.check_routes)
-        if state == "checked":
-            return {**result, **drain.list_services()}
+        if state == "recalled":
+            return {**result, **drain.recall_services()}
         if state == "settled":
             return {**result, **drain.wait_for_services()}
         if state == "drained" and not self._task.check_mode:

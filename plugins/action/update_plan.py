@@ -10,7 +10,6 @@ from typing import Any
 from ansible.utils.display import Display
 from ansible_collections.aurora.cluster.plugins.plugin_utils._errors.crash_reports import Action
 from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import (
-    agent_names,
     cluster_members,
     cluster_name,
     members,
@@ -65,15 +64,7 @@ class ActionModule(Action):
         state = self.call("cluster_state", members=cluster_members(self.groups, self.hostvars))
         if state.get("failed"):
             return state
-        self.recall_moved_services()
         return machine_updates.machine_plan(self.variables[CHOSEN], self.hostvars, self.groups, state)
-
-    def recall_moved_services(self) -> None:
-        """Let this run wait for the services that an unfinished run has moved."""
-        with open_record() as record:
-            for host in self.variables[CHOSEN]:
-                if moved := self.hostvars[host][machine_updates.SEEN]["begun"].get("moved"):
-                    record.add_batch(agent_names([host], self.hostvars), plain(moved))
 
     def find_next_step(self) -> Values:
         row = self.variables[machine_updates.PLAN]["rows"][self.host]

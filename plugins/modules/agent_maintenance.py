@@ -23,10 +23,11 @@ options:
       - With V(active), they get tasks again.
       - With V(gone), they are deregistered from Mesos. Stop the agents first, because an agent that is V(gone) can never register again under its id.
       - With V(settled), the services run that this run has moved off the agents. Use it after the agents' return.
-      - V(checked) only checks the free resources, and lists the tasks.
-      - The action plugin uses the other values. With V(closed), the agents keep their tasks and get no new ones. V(open) undoes V(closed).
+      - V(recalled) lets V(settled) also wait for the services that an unfinished run has noted on this machine. This run will bring O(agents) back.
+      - The action plugin uses the other values. V(checked) checks the free resources, and lists the tasks. V(noted) notes O(moved) on this machine.
+        With V(closed), the agents keep their tasks and get no new ones. V(open) undoes V(closed).
     type: str
-    choices: [drained, active, gone, settled, checked, closed, open]
+    choices: [drained, active, gone, settled, recalled, checked, closed, open, noted]
     required: true
   agents:
     description: The names under which the agents are registered. Names unknown to Mesos are skipped with a warning.
@@ -128,12 +129,6 @@ overridden:
   type: list
   elements: str
   version_added: 1.0.0
-services:
-  description: The agents' tasks of the services that run well.
-  returned: when O(state=checked)
-  type: list
-  elements: dict
-  version_added: 3.0.0
 waited:
   description: Seconds until the agents were drained, without O(wait).
   returned: when O(state=drained), except in check mode
@@ -143,7 +138,7 @@ waited:
 import http.client
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.aurora.cluster.plugins.module_utils._agents import maintenance, moved_tasks, sla
+from ansible_collections.aurora.cluster.plugins.module_utils._agents import drain_note, maintenance, moved_tasks, sla
 from ansible_collections.aurora.cluster.plugins.module_utils._agents.maintenance_options import OPTIONS
 from ansible_collections.aurora.cluster.plugins.module_utils._crash_reports import reported
 
@@ -176,6 +171,11 @@ def check(aurora: maintenance.Aurora, state: dict, wanted: dict) -> dict:
 
 def change(module: AnsibleModule) -> dict:
     wanted, only_tell = module.params, module.check_mode
+    if wanted["state"] == "recalled":
+        return {"batches": drain_note.read_batches()}
+    if wanted["state"] == "noted":
+        drain_note.add_batch(wanted["agents"], wanted["moved"])
+        return {"changed": True}
     mesos, aurora = maintenance.Mesos(wanted["masters"]), maintenance.Aurora(wanted["schedulers"])
     state = mesos.state()
     known = {*maintenance.registered(state, wanted["agents"]), *maintenance.returning(state, wanted["agents"])}

@@ -17,7 +17,7 @@ options:
     description:
       - V(listed) only reads the package lists.
       - V(begun) downloads the updates and records on the machine that its update has begun. It installs nothing.
-      - V(draining) adds to that record that the agent is drained for the update, O(waiting) and O(moved).
+      - V(draining) adds to that record that the agent is drained for the update, and O(waiting).
       - V(installed) installs the updates, after completing any interrupted installation. Locally modified configuration files are kept.
       - V(finished) removes that record.
     type: str
@@ -51,12 +51,6 @@ options:
     type: list
     elements: str
     version_added: 1.0.0
-  moved:
-    description: The tasks of services that the drain moves. A resumed update waits for them, although they are failing at its start.
-    type: list
-    elements: dict
-    default: []
-    version_added: 3.0.0
   hosts_block:
     description: The cluster's block in C(/etc/hosts). If a unit restores this block at each boot, cloud-init does not count for RV(hosts_rewritten).
     type: str
@@ -294,7 +288,6 @@ def main() -> None:
             "packages": {"type": "list", "elements": "str"},
             "release": {"type": "str", "default": ""},
             "waiting": {"type": "list", "elements": "str"},
-            "moved": {"type": "list", "elements": "dict", "default": []},
             "hosts_block": {"type": "str"},
         },
         supports_check_mode=True,
@@ -324,7 +317,7 @@ def main() -> None:
             steps.begin(upgrade, codename)
             write_note(services=sorted({*running, *read_note()["services"]}))
         elif wanted["state"] == "draining":
-            write_note(drained=True, waiting=wanted["waiting"], moved=read_note().get("moved", []) + wanted["moved"])
+            write_note(drained=True, waiting=wanted["waiting"])
         elif wanted["state"] == "installed":
             steps.install(upgrade, codename)
         else:

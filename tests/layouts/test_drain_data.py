@@ -77,10 +77,28 @@ def test_files_that_may_stay_only_warn_and_a_check_names_what_starts_over(play):
     assert "(mesos_slave_drain_wait): shop/prod/orders/0 on two (" in said
 
 
-def test_an_update_notes_the_services_before_it_moves_them(cluster, play):
-    service = {**TASK["assignedTask"], "task": {**TASK["assignedTask"]["task"], "isService": True}}
-    cluster.run_command("two", f"echo {shlex.quote(json.dumps([{**TASK, 'assignedTask': service}]))} >{NOTES}/tasks")
-    options = "-e", "update_machines_reboot=always update_machines_only=two"
-    kill_before(cluster, "1 aurora.cluster.mesos_slave : Drain the Mesos agents", "update_machines", *options)
-    note = json.loads(cluster.run_command("two", "cat /var/lib/aurora-cluster/update.json"))
-    assert [task["name"] for task in note["moved"]] == ["shop/prod/orders/0"]
+@pytest.mark.parametrize(
+    ("command", "first", "last_step"),
+    [
+        ("update_machines -e update_machines_only=two", "-e update_machines_reboot=always", "1 Reboot two"),
+        ("reconfigure -e mesos_slave_port=5055", "", "2 aurora.cluster.mesos_slave : Drain the Mesos agents"),
+    ],
+    ids=["update_machines", "reconfigure"],
+)
+def test_a_second_run_stops_at_the_service_that_the_first_has_moved(cluster, play, command, first, last_step):
+    def list_service(status):
+        assigned = {**TASK["assignedTask"], "task": {**TASK["assignedTask"]["task"], "isService": True}}
+        tasks = json.dumps([{**TASK, "status": status, "assignedTask": assigned}])
+        cluster.run_command("two", f"echo {shlex.quote(tasks)} >{NOTES}/tasks")
+
+    playbook, *options = *command.split(), "-e", "mesos_slave_drain_timeout=25"
+    list_service("RUNNING")
+    kill_before(cluster, last_step, playbook, *options, *first.split())
+    list_service("PENDING")
+    status, said = play(f"aurora.cluster.{playbook}", *options, files_may_stay=True)
+    assert (status, "These moved instances do not run: shop/prod/orders/0" in said) == (2, True), said
+    cluster.run_command("two", f"echo [] >{NOTES}/tasks")  # somebody has killed the service
+    status, said = play(f"aurora.cluster.{playbook}", *options, files_may_stay=True)
+    assert status == 0, said
+    for host in cluster.addresses:
+        assert not cluster.run_command(host, "ls /var/lib/aurora-cluster | grep moved || true")

@@ -126,6 +126,11 @@
       run_once: true
       when: __aurora_cluster_tasks is not skipped
 
+    - name: Forget the moved services
+      ansible.builtin.include_role:
+        name: aurora.cluster.mesos_slave
+        tasks_from: _forget_services
+
     - name: Record that the machine is up to date
       aurora.cluster.machine_updates:
         state: finished

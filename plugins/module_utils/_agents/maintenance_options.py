@@ -9,7 +9,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._leader import MEMB
 OPTIONS = {
     "state": {
         "type": "str",
-        "choices": ["drained", "active", "gone", "settled", "checked", "closed", "open"],
+        "choices": ["drained", "active", "gone", "settled", "recalled", "checked", "closed", "open", "noted"],
         "required": True,
     },
     "agents": {"type": "list", "elements": "str", "required": True},

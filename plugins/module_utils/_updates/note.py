@@ -15,8 +15,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._listening import r
 PATH = "/var/lib/aurora-cluster/update.json"
 # release: the next Debian. installed: the boot in which it was installed. drained: whether the playbook has drained the agent.
 # waiting: the tasks that did not run before that drain, or None. services: the services outside the cluster that ran before the update.
-# moved: the tasks of services that the drain moves.
-NEW = {"release": "", "installed": "", "drained": False, "waiting": None, "services": [], "moved": []}
+NEW = {"release": "", "installed": "", "drained": False, "waiting": None, "services": []}
 # 0.4.0 did not note a drain, and returned every agent to service.
 FORMER = {**NEW, "drained": True}
 

@@ -51,11 +51,13 @@ class Drain:
             result["msg"] = f"{result['msg'].rstrip('.')}. {self.reopen_agents()}"
         return result
 
-    def list_services(self) -> Answer:
-        """Return the tasks that must run again after the drain, so that a playbook can note them before any of them moves."""
-        checked = self.reach_state("checked", self.agents)
-        tasks = mark_failing(checked.get("tasks", []), list_excused(checked.get("failing", [])))
-        return {**checked, "services": [task for task in tasks if is_required(task)]}
+    def recall_services(self) -> Answer:
+        """Add the batches that an unfinished run has noted to this run's record, with those of their agents that will return."""
+        answer = self.reach_state("recalled", [])
+        with open_record() as record:
+            for batch in answer.pop("batches", []):
+                record.add_batch([agent for agent in batch["agents"] if agent in self.agents], batch["tasks"])
+        return answer
 
     def succeeds(self, answer: Answer) -> bool:
         self.answers.append(answer)
@@ -104,6 +106,9 @@ class Drain:
             )
         failing = list_excused(failing)
         self.tasks = mark_failing(self.tasks, failing)
+        services = [task for task in self.tasks if is_required(task)] if self.options["rolling"] else []
+        if services and not self.succeeds(self.reach_state("noted", self.agents, moved=services)):
+            return False
         with open_record() as record:
             record.add_batch(self.agents, self.tasks)
             record.excused += failing
@@ -153,8 +158,9 @@ class Drain:
                 record.excused += problems
                 record.recovered += {name_job(name) for name in required} - {*map(name_job, problems)}
             return {"changed": False}
+        drained = ", ".join(sorted({task["agent"] for task in tasks if task["name"] in required & {*problems}}))
         message = (
-            f"Services that ran before the drain of {', '.join(self.agents)} have not recovered within {timeout} s (mesos_slave_drain_timeout). "
+            f"Services that ran before the drain of {drained} have not recovered within {timeout} s (mesos_slave_drain_timeout). "
             f"{describe_problems(problems)} Find the reason with `aurora job status`, or continue with -e mesos_slave_drain_overload=true."
         )
         return {"failed": True, "msg": message}

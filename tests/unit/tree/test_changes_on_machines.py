@@ -75,11 +75,13 @@ TASKS = {
     "roles/zookeeper/tasks/_leave_tls_port.yml": (1, NAMED),
     "roles/firewall/tasks/_change.yml": (2, NAMED),
     "roles/firewall/tasks/main.yml": (1, NAMED),
+    "roles/mesos_slave/tasks/_forget_services.yml": (1, NAMED),
     "roles/mesos_slave/tasks/leave.yml": (1, STATE),
     "roles/zookeeper/tasks/_initialise.yml": (1, "only the epoch of a server without data"),
 }
 # File -> why its code may overwrite or remove.
 CODE = {
+    "module_utils/_agents/drain_note.py": NAMED,
     "module_utils/_apt/calls.py": "its own policy-rc.d, also that of an interrupted call; the user's file is restored",
     "module_utils/_data_directories.py": STATE,
     "module_utils/_durable.py": "its callers are listed here",

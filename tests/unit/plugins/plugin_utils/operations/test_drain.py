@@ -10,7 +10,7 @@ from ansible import constants
 from ansible_collections.aurora.cluster.plugins.action import agent_maintenance as action_plugin
 from ansible_collections.aurora.cluster.plugins.action import update_plan
 from ansible_collections.aurora.cluster.plugins.module_utils import _leader
-from ansible_collections.aurora.cluster.plugins.module_utils._agents import maintenance, moved_tasks, sla
+from ansible_collections.aurora.cluster.plugins.module_utils._agents import drain_note, maintenance, moved_tasks, sla
 from ansible_collections.aurora.cluster.plugins.modules import agent_maintenance
 from ansible_collections.aurora.cluster.plugins.plugin_utils._operations import drain
 
@@ -113,7 +113,7 @@ class Cluster:
         params = {"overload": False, "in_turn": False, "timeout": 600, **module_args}
         try:
             return agent_maintenance.change(SimpleNamespace(params=params, check_mode=False))
-        except maintenance.Refused as error:
+        except (maintenance.Refused, OSError) as error:
             return {"failed": True, "msg": str(error), "absent": isinstance(error, maintenance.Absent)}
 
     def act(self, state, agents="a", **options):
@@ -139,6 +139,7 @@ def cluster(monkeypatch, tmp_path):
     for user in (action_plugin, drain, moved_tasks):
         monkeypatch.setattr(user, "time", clock)
     monkeypatch.setattr(constants, "DEFAULT_LOCAL_TMP", str(tmp_path))
+    monkeypatch.setattr(drain_note, "PATH", str(tmp_path / "moved.json"))
     monkeypatch.setattr(action_plugin.Action, "run", lambda *_given: {})
     monkeypatch.setattr(maintenance, "Mesos", lambda _members: SimpleNamespace(state=made.state, call=made.call_master))
     monkeypatch.setattr(maintenance, "ask", lambda _daemon, host, _ports: {"healthy": host not in made.silent})
@@ -251,21 +252,32 @@ def test_a_crash_that_the_run_has_caused_is_no_excuse_later(cluster):
 
 
 @pytest.mark.parametrize("mended", [False, True])
-def test_a_second_update_judges_the_service_that_stopped_the_first(cluster, mended, monkeypatch, tmp_path):
+def test_a_second_run_judges_the_service_that_stopped_the_first(cluster, mended, tmp_path):
     cluster.add("web", "a", lasts={"c": 4})
-    moved = cluster.act("checked")["services"]
-    cluster.act("drained", rolling=True)
-    cluster.act("active")
-    assert cluster.act("settled", timeout=100)["failed"]
+    assert cluster.roll(timeout=100)["failed"]
 
     (tmp_path / "drains.json").unlink()  # it lasts for one run
     cluster.lasts["web"] = {} if mended else {"c": 4}
-    monkeypatch.setattr(update_plan, "agent_names", lambda hosts, _hostvars: hosts)
-    action = object.__new__(update_plan.ActionModule)
-    action.variables = {update_plan.CHOSEN: ["a"]}
-    action.hostvars = {"a": {"__aurora_cluster_waiting": {"begun": {"moved": moved}}}}
-    action.recall_moved_services()
-    assert cluster.roll(timeout=100).get("failed", False) is not mended
+    cluster.act("recalled", "b")
+    answer = cluster.act("settled", "", timeout=100)
+    assert ("before the drain of a have not recovered" in answer.get("msg", "")) is not mended
+
+
+def test_a_second_run_waits_for_the_agent_that_the_first_left_drained(cluster, tmp_path):
+    cluster.add("web", "a", constraints=[PIN])
+    cluster.act("drained", rolling=True, overload=True)
+
+    (tmp_path / "drains.json").unlink()
+    cluster.act("recalled", "ab")
+    assert (cluster.act("settled", ""), cluster.lines) == ({"changed": False}, [])
+    assert not cluster.roll().get("failed")
+    assert cluster.lines == ["Waiting up to 600 s until the moved services run"]
+
+
+def test_nothing_moves_if_the_note_cannot_be_written(cluster, tmp_path):
+    cluster.add("web", "a")
+    (tmp_path / "moved.json").mkdir()
+    assert (cluster.act("drained", rolling=True)["failed"], cluster.drained) == (True, set())
 
 
 def test_a_silent_scheduler_is_no_proof_that_a_service_runs(cluster):
