@@ -9,6 +9,8 @@ from __future__ import annotations
 
 import dataclasses
 import hashlib
+import contextlib
+import itertools
 import re
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
@@ -63,9 +65,11 @@ def _has_reading_filter(text: str) -> bool:
             if not isinstance(argument := call.args[position], nodes.Const):
                 return True
             names.add(str(argument.value))
-    for name in names:
-        for plugin in filter(None, (filter_loader.get(name), test_loader.get(name))):
-            if hasattr(plugin.j2_function, "jinja_pass_arg") and not plugin.ansible_name.startswith("ansible.builtin."):
+    for name, loader in itertools.product(names, (filter_loader, test_loader)):
+        with contextlib.suppress(KeyError):  # for `==`, and for a collection without this kind of plugin
+            plugin = loader.get(name)
+            is_foreign = plugin and not plugin.ansible_name.startswith("ansible.builtin.")
+            if is_foreign and hasattr(plugin.j2_function, "jinja_pass_arg"):
                 return True
     return False
 

@@ -149,6 +149,19 @@ def test_builtin_filters_are_shared(run, tmp_path):
     assert (tmp_path / "notes").read_text() == "\n\n"
 
 
+@pytest.mark.parametrize(
+    "secret",
+    [
+        "{{ ['a', 'b'] | select('==', 'a') | first }}",
+        "{{ [{'n': 'a'}] | rejectattr('n', '!=', 'a') | map(attribute='n') | first }}",
+        "{{ 'a' if true else [] | aurora.cluster.agent_names({}) }}",
+        "{{ 'a' if true else 1 | not_here.at_all.thing }}",
+    ],
+)
+def test_a_name_that_ansibles_loaders_reject_is_no_error(run, secret):
+    assert run.ask(secret) == ["a"] * 3
+
+
 def test_a_full_disk_leaves_no_half_list(run):
     limits = resource.getrlimit(resource.RLIMIT_FSIZE)
     resource.setrlimit(resource.RLIMIT_FSIZE, (50, limits[1]))
