@@ -28,6 +28,7 @@ TEXTS = ("msg", "errors", "notes", "why", "said", "lines", "away", "module_stdou
 SHORT = 6  # a shorter secret is hidden only as a whole word
 WORD = re.compile(r"""(?:\\?["'])?[^\s"'\\]+""")
 FREE_TEXT = re.compile(r'(?m)^(. *"(?:cmdline|shell_command|endpoint|value)": )(".*?)(,?)$')  # in differences
+LINE_END = r"(?:\r?\n|\\n)?"  # encoders break long lines
 LETTERS = re.compile(r"[^\W_]+")
 OURS = "aurora-executor-unpack"  # the command that Unpack writes
 UNKNOWN = "(hidden)"
@@ -109,8 +110,9 @@ class Secrets:
         forms = {form for value in values for form in (value, json.dumps(value)[1:-1], repr(value)[1:-1])}
         patterns = [
             re.escape(form) if len(form) >= SHORT else rf"(?<![^\W_]){re.escape(form)}(?![^\W_])"
-            for form in sorted(forms | encoded, key=len, reverse=True)
+            for form in sorted(forms, key=len, reverse=True)
         ]
+        patterns += [LINE_END.join(map(re.escape, form)) for form in sorted(encoded, key=len, reverse=True)]
         self.pattern, self.has_values = re.compile("|".join(patterns) or "(?!)"), bool(values)
 
     def hide(self, text: str) -> str:
@@ -156,6 +158,8 @@ class Secrets:
         """Return an answer of the module with secrets hidden in its texts. Keys, states and paths stay as they are."""
         if isinstance(value, dict):
             return {key: self.hide_in_answer(item, key) for key, item in value.items()}
+        if value and isinstance(value, list) and name == "lines":
+            return self.hide("\n".join(value)).split("\n")
         if isinstance(value, list):
             return [self.hide_in_answer(item, name) for item in value]
         if isinstance(value, str) and name == "change":

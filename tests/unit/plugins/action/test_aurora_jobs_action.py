@@ -38,6 +38,12 @@ def test_an_error_and_a_tasks_output_hide_an_encoded_secret(secret, encode, befo
     assert len(start) <= len("rejected Basic ") + len(encode(before))
 
 
+def test_base64_is_hidden_across_lines():
+    text = base64.encodebytes((secret := "correct horse battery staple " * 3 + "end").encode())
+    shown = Secrets({secret}).hide_in_answer({"errors": [repr(text)], "lines": text.decode().splitlines()})
+    assert shown == {"errors": [r"b'(secret)\n'"], "lines": ["(secret)"]}
+
+
 @pytest.mark.parametrize(
     ("secrets", "old", "new", "shown"),
     [
