@@ -109,12 +109,13 @@
     - name: Lock the cluster
       ansible.builtin.include_tasks: plays/tasks/lock.yml
 
-    - name: Recall the services that an unfinished run has moved
+    - name: Recall the services that an unfinished run has moved, and wait for them
       ansible.builtin.include_role:
         name: aurora.cluster.mesos_slave
         tasks_from: _recall_services
       vars:
-        __mesos_slave_due: "{{ __aurora_cluster_chosen }}"
+        <<: *asker
+        __mesos_slave_due: "{{ __resumed }}"
 
     - name: Record which tasks are not running
       aurora.cluster.aurora_reconciliation:

@@ -1,25 +1,18 @@
 ---
 # Only reconfigure and secure plan that an agent is drained and becomes a new agent. This follows deploy_agents.yml, which starts the stopped agents.
 - name: Check the services that an unfinished run has moved
-  hosts: mesos_slave
+  hosts: "{{ query('aurora.cluster.plan', 'agents') }}"
   gather_facts: false
   strategy: ansible.builtin.linear
   any_errors_fatal: true
   become: true
   tasks:
-    - name: Recall the moved services
+    - name: Recall the moved services, and wait for them
       ansible.builtin.include_role:
         name: aurora.cluster.mesos_slave
         tasks_from: _recall_services
       vars:
         __mesos_slave_due: "{{ query('aurora.cluster.plan', 'renewed_agents') }}"
-
-    - name: Wait for the services whose agents are all back
-      ansible.builtin.include_role:
-        name: aurora.cluster.mesos_slave
-        tasks_from: _wait_for_services
-      vars:
-        __mesos_slave_former_names: []
 
 - name: Drain and re-register the Mesos agents (canary first, then in batches)
   hosts: "{{ query('aurora.cluster.plan', 'renewed_agents') }}"
@@ -49,13 +42,6 @@
       vars:
         __mesos_slave_former_names: "{{ __mesos_slave_drained.agents }}"
 
-- name: Finish the drains
-  hosts: mesos_slave
-  gather_facts: false
-  strategy: ansible.builtin.linear
-  any_errors_fatal: true
-  become: true
-  tasks:
     - name: Forget the moved services
       ansible.builtin.include_role:
         name: aurora.cluster.mesos_slave

@@ -50,6 +50,7 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.memory imp
 NOBODY = "all:!all"
 # Each function takes hostvars, the groups, and the further terms.
 SELECTIONS: dict[str, Callable[..., list[Any]]] = {
+    "agents": planned_hosts.list_agents,
     "agent_batches": planned_hosts.size_agent_batches,
     "written_agents": planned_hosts.list_written_agents,
     "renewed_agents": planned_hosts.list_renewed_agents,

@@ -81,7 +81,11 @@ def test_files_that_may_stay_only_warn_and_a_check_names_what_starts_over(play):
     ("command", "first", "last_step"),
     [
         ("update_machines -e update_machines_only=two", "-e update_machines_reboot=always", "1 Reboot two"),
-        ("reconfigure -e mesos_slave_port=5055", "", "2 aurora.cluster.mesos_slave : Drain the Mesos agents"),
+        (
+            "reconfigure -e mesos_slave_port=5055",
+            "",
+            "1 aurora.cluster.mesos_slave : Wait until the services run that this run has moved",
+        ),
     ],
     ids=["update_machines", "reconfigure"],
 )
@@ -101,4 +105,4 @@ def test_a_second_run_stops_at_the_service_that_the_first_has_moved(cluster, pla
     status, said = play(f"aurora.cluster.{playbook}", *options, files_may_stay=True)
     assert status == 0, said
     for host in cluster.addresses:
-        assert not cluster.run_command(host, "ls /var/lib/aurora-cluster | grep moved || true")
+        assert not cluster.run_command(host, "ls /etc/aurora-cluster | grep unfinished || true")

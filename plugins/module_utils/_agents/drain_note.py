@@ -11,7 +11,7 @@ from typing import Any
 from ansible_collections.aurora.cluster.plugins.module_utils._durable import write_file
 from ansible_collections.aurora.cluster.plugins.module_utils._listening import read
 
-PATH = "/var/lib/aurora-cluster/moved-services.json"  # on the first machine of a batch; roles/mesos_slave names it too
+PATH = "/etc/aurora-cluster/unfinished-drains"  # on the first machine of a batch; roles/mesos_slave names it too
 
 
 def read_batches() -> list[dict[str, Any]]:

@@ -119,8 +119,10 @@ class Watch:
                 return problems
             time.sleep(PAUSE)
 
-    def has_time(self, moved: Fields) -> bool:
-        limit = self.timeout if moved["required"] else min(self.timeout, BRIEF_WAIT)
+    def has_time(self, moved: Fields, runs: bool = False) -> bool:
+        """A short time limit must not fail a service only because it cannot yet count as steady."""
+        longest = max(self.timeout, STEADY_AFTER_FAILURE + 2 * PAUSE) if runs else self.timeout
+        limit = longest if moved["required"] else min(self.timeout, BRIEF_WAIT)
         return not moved["failing"] and time.monotonic() - self.began < limit
 
     def is_steady(self, task: Fields, crashes: list[Fields]) -> bool:
@@ -155,7 +157,7 @@ class Watch:
             if task["status"] != "RUNNING" or crashes:
                 found[moved["name"]] = task, crashes
             if moved["required"] or task["status"] != "PENDING" or has_place(task, tasks, self.agents):
-                has_hope = has_hope or self.has_time(moved)
+                has_hope = has_hope or self.has_time(moved, task["status"] == "RUNNING")
         pending = self.aurora.ask("getPendingReason", query={}) if found and not has_hope else {}
         reasons = {row["taskId"]: row.get("reason", "") for row in pending.get("reasons", [])}
         return {name: describe_problem(*problem, reasons) for name, problem in found.items()}, has_hope

@@ -106,12 +106,17 @@ class Drain:
             )
         failing = list_excused(failing)
         self.tasks = mark_failing(self.tasks, failing)
-        services = [task for task in self.tasks if is_required(task)] if self.options["rolling"] else []
-        if services and not self.succeeds(self.reach_state("noted", self.agents, moved=services)):
-            return False
         with open_record() as record:
             record.add_batch(self.agents, self.tasks)
             record.excused += failing
+            # With those of recalled batches, whose own note may be gone by now.
+            services = [task for batch in record.batches for task in batch["tasks"] if is_required(task)]
+        if (
+            services
+            and self.options["rolling"]
+            and not self.succeeds(self.reach_state("noted", self.agents, moved=services))
+        ):
+            return False
         for turn in [[agent] for agent in self.agents] if self.in_turn else [self.agents]:
             if self.in_turn:
                 show_progress(f"{turn[0]} is drained next, when the instances that have moved answer")

@@ -56,6 +56,10 @@ def size_agent_batches(hostvars: Any, groups: Groups) -> list[int]:
     return [size for size in sizes if size] or [1]
 
 
+def list_agents(hostvars: Any, _groups: Groups) -> list[str]:
+    return [row.host for row in find_rows(hostvars, "mesos_slave")]
+
+
 def list_written_agents(hostvars: Any, _groups: Groups) -> list[str]:
     return [row.host for row in find_rows(hostvars, "mesos_slave") if row.turn == TURN_WRITE]
 

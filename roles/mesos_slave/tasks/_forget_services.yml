@@ -1,5 +1,5 @@
 ---
 - name: Remove the note of the moved services
   ansible.builtin.file:
-    path: /var/lib/aurora-cluster/moved-services.json
+    path: /etc/aurora-cluster/unfinished-drains
     state: absent

@@ -259,7 +259,7 @@ def test_a_second_run_judges_the_service_that_stopped_the_first(cluster, mended,
     (tmp_path / "drains.json").unlink()  # it lasts for one run
     cluster.lasts["web"] = {} if mended else {"c": 4}
     cluster.act("recalled", "b")
-    answer = cluster.act("settled", "", timeout=100)
+    answer = cluster.act("settled", "", timeout=30)
     assert ("before the drain of a have not recovered" in answer.get("msg", "")) is not mended
 
 
@@ -272,6 +272,18 @@ def test_a_second_run_waits_for_the_agent_that_the_first_left_drained(cluster, t
     assert (cluster.act("settled", ""), cluster.lines) == ({"changed": False}, [])
     assert not cluster.roll().get("failed")
     assert cluster.lines == ["Waiting up to 600 s until the moved services run"]
+
+
+def test_a_drain_notes_again_what_is_still_awaited(cluster, tmp_path):
+    cluster.add("web", "a")
+    cluster.act("drained", "ab", rolling=True)
+    (tmp_path / "drains.json").unlink()
+    cluster.act("recalled", "ab")
+    assert cluster.roll("a") == {"changed": False}
+
+    (tmp_path / "moved.json").unlink()  # a's turn is over
+    cluster.act("drained", "b", rolling=True)
+    assert [task["name"] for batch in drain_note.read_batches() for task in batch["tasks"]] == ["shop/prod/web/0"]
 
 
 def test_nothing_moves_if_the_note_cannot_be_written(cluster, tmp_path):
