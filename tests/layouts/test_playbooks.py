@@ -62,11 +62,9 @@ def cases() -> list:
     of_two = {layout: {name for name in RUNS if name in BOTH or layout_of(name) == layout} for layout in LAYOUTS}
     for layout, names in {**of_two, **spread([*RUNS], table())}.items():
         marks = [pytest.mark.xdist_group(str(layout))] + ([] if layout in LAYOUTS else [pytest.mark.operation])
-        found += [
-            pytest.param(layout, name, id=f"{name}: {layout}", marks=marks)
-            for name in RUNS
-            if name in with_needs(names)
-        ]
+        for name in [name for name in RUNS if name in with_needs(names)]:
+            slowest = [pytest.mark.beyond_core] if first_of(name) == "secure" else []
+            found.append(pytest.param(layout, name, id=f"{name}: {layout}", marks=marks + slowest))
     return found
 
 
