@@ -63,7 +63,8 @@ def check_restore_of_batch(scenario, directory: Path) -> None:
     refused = play("restore", status=2, **options)
     assert (f"that no agent runs: {PREFIX}/stuck 0. " in refused.words, refused.changes) == (True, {}), refused.said
     options["restore_start_unfinished"] = False
-    scenario.cut("Start the unchanged ZooKeeper servers and agents", "playbooks/restore.yml", variables=options)
+    step = "Start the unchanged ZooKeeper servers and agents"  # skipped if a member's settings change
+    scenario.cut(step, "playbooks/restore.yml", variables=options, ANSIBLE_DISPLAY_SKIPPED_HOSTS="true")
     play("restore", restore_from="one", **confirmed)
     assert [list_active(name) for name in ("parts", "stuck", "long")] == [[], [], [long]]
     assert {path: path.read_bytes() for path in backup.iterdir()} == files

@@ -124,10 +124,16 @@ class Scenario:
         )
 
     def cut(
-        self, task: str, *arguments: str | Path, variables: dict | None = None, times: int = 1, pause: float = 0
+        self,
+        task: str,
+        *arguments: str | Path,
+        variables: dict | None = None,
+        times: int = 1,
+        pause: float = 0,
+        **environment: str,
     ) -> None:
         """Run ansible-playbook, and kill it `pause` seconds after it has come to a task so many times."""
-        process = self.start(*arguments, variables=variables)
+        process = self.start(*arguments, variables=variables, **environment)
         said = []
         for line in process.stdout:
             said.append(line)
