@@ -99,7 +99,10 @@ def test_the_status_is_told_in_the_terminal_and_on_one_page(page, tmp_path):
     } | {f"http://{CLUSTER.addresses['devtools1']}:8190/routes"}
     address = f"http://{CLUSTER.addresses['devtools1']}/"
     assert set(re.findall(r"https?://\S+", run.said)) == {*interfaces, address}
-    assert re.search(rf"^\*  +{address}  +www-data/prod/hello_web  +2: ", run.said, re.MULTILINE), run.said
+    responses = r"(no responses  +-|0% of \d+  +up to \d+ ms)"
+    assert re.search(rf"^\*  +{address}  +www-data/prod/hello_web  +{responses}  +2: ", run.said, re.MULTILINE), (
+        run.said
+    )
     installed = CLUSTER.machine("mesos-master").package("mesos").version
     assert re.search(rf"^mesos_master  +{re.escape(installed)}  +mesos-master  +-$", run.said, re.MULTILINE), run.said
     assert re.search(r"^Tasks  +3 running$", run.said, re.MULTILINE), run.said

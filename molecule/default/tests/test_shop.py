@@ -359,7 +359,7 @@ def test_orders_outlast_a_drain_of_their_agent(play):
 
 @pytest.mark.operation
 def test_status_names_the_route_of_redis(play):
-    assert re.search(r"redis \S+:6379 shop/prod/redis 1: ", play("playbooks/status.yml"))
+    assert re.search(r"redis \S+:6379 shop/prod/redis - - 1: ", play("playbooks/status.yml"))
 
 
 def test_the_shop_is_removed():

@@ -19,9 +19,8 @@ WITHDRAW = "/usr/bin/python3 -BES /usr/local/lib/cluster-master/withdraw.py ende
 
 
 def read_journal(name: str, since: float) -> str:
-    return THREE.machine(name).check_output(
-        f"journalctl --unit=mesos-master --identifier=setpriv --output=cat --since=@{since:.0f}"
-    )
+    """The withdrawal's identifier in the journal depends on the security level."""
+    return THREE.machine(name).check_output(f"journalctl --unit=mesos-master --output=cat --since=@{since:.0f}")
 
 
 def has_joined(masters: Daemons, name: str) -> bool:
