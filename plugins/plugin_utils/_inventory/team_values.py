@@ -7,9 +7,9 @@ A machine gets the value of the two only if they agree, and if it has the same v
 
 from __future__ import annotations
 
+import contextlib
 import dataclasses
 import hashlib
-import contextlib
 import itertools
 import re
 from collections.abc import Callable, Iterable, Mapping
