@@ -64,7 +64,7 @@ class ActionModule(Action):
                 break
             held = answer.get("held") or []
             deadline.note_held(held, waited)
-            if deadline.has_passed(waited):
+            if answer["left"] and deadline.has_passed(waited):
                 result.update(failed=True, msg=describe_timeout(deadline.timeout, answer["left"]))
                 break
             self.progress.show_tasks(answer["left"], held, waited, deadline)

@@ -23,10 +23,11 @@ def drain(monkeypatch: pytest.MonkeyPatch, tmp_path):
     monkeypatch.setattr(agent_maintenance.time, "sleep", lambda _seconds: None)
     monkeypatch.setattr(agent_maintenance.Action, "run", lambda _self, _tmp, _vars: {})
 
-    def run(*answers: dict) -> dict:
+    def run(*answers: dict, **options: object) -> dict:
         left = list(answers)
         action = object.__new__(agent_maintenance.ActionModule)
-        action._task = SimpleNamespace(args={"state": "drained", "agents": ["a"], "masters": []}, check_mode=False)
+        args = {"state": "drained", "agents": ["a"], "masters": [], **options}
+        action._task = SimpleNamespace(args=args, check_mode=False)
 
         def execute(module_args: dict, **_more: object) -> dict:
             if module_args["state"] == "checked":
@@ -55,6 +56,11 @@ def test_not_for_ever(drain):
 def test_a_refusal_ends_it_at_once(drain):
     done = drain({"failed": True, "msg": "no room", "absent": False}, GOES_ON)
     assert (done["failed"], done["msg"]) == (True, "no room")
+
+
+def test_a_short_time_limit_does_not_fail_an_unknown_agent(drain):
+    done = drain({"left": {}, "unknown": ["a"], "changed": False}, timeout=5)
+    assert (done.get("failed"), done["unknown"]) == (None, ["a"])
 
 
 def test_tasks_get_the_time_limit_again_after_their_policy_was_overridden(drain):
