@@ -7,6 +7,7 @@ from __future__ import annotations
 import base64
 import contextlib
 import functools
+import itertools
 import json
 import os
 import re
@@ -24,8 +25,9 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_pr
     require_origins,
 )
 
-TEXTS = ("msg", "errors", "notes", "why", "said", "lines", "away", "module_stdout", "module_stderr")
+TEXTS = ("msg", "notes", "why", "said", "lines", "away", "module_stdout", "module_stderr")
 SHORT = 6  # a shorter secret is hidden only as a whole word
+PIECE = 8  # so many characters in a row count as a piece of a secret; fewer are often an ordinary word
 WORD = re.compile(r"""(?:\\?["'])?[^\s"'\\]+""")
 FREE_TEXT = re.compile(r'(?m)^(. *"(?:cmdline|shell_command|endpoint|value)": )(".*?)(,?)$')  # in differences
 LINE_END = r"(?:\r?\n|\\n)?"  # encoders break long lines
@@ -95,8 +97,13 @@ def _list_encodings(value: str) -> Iterator[str]:
             yield encode(bytes(before) + data)[first:last].decode()
 
 
+def _list_pieces(text: str) -> list[str]:
+    return [text[start : start + PIECE] for start in range(len(text) - PIECE + 1)]
+
+
 class Secrets:
     def __init__(self, values: set[str]) -> None:
+        self.pieces = {piece for value in values for piece in _list_pieces(value)}
         encoded = {form for value in values if len(value) >= SHORT for form in _list_encodings(value)}
         values = values | {
             line.strip() for value in values for line in value.splitlines() if len(line.strip()) >= SHORT
@@ -117,6 +124,17 @@ class Secrets:
 
     def hide(self, text: str) -> str:
         return self.pattern.sub(HIDDEN, text)
+
+    def hide_with_pieces(self, text: str) -> str:
+        """Also hide what a job file or a task has cut out of a secret, such as the password in a database's address."""
+        text, covered = self.hide(text), set[int]()
+        for start, piece in enumerate(_list_pieces(text)):
+            if piece in self.pieces:
+                covered.update(range(start, start + PIECE))
+        shown = ""
+        for is_covered, places in itertools.groupby(range(len(text)), covered.__contains__):
+            shown += HIDDEN if is_covered else "".join(text[place] for place in places)
+        return shown
 
     def hide_in_change(self, change: str) -> str:
         """Hide secrets in differences. An old line may have a secret's former value, which only the scheduler knows."""
@@ -159,11 +177,13 @@ class Secrets:
         if isinstance(value, dict):
             return {key: self.hide_in_answer(item, key) for key, item in value.items()}
         if value and isinstance(value, list) and name == "lines":
-            return self.hide("\n".join(value)).split("\n")
+            return self.hide_with_pieces("\n".join(value)).split("\n")
         if isinstance(value, list):
             return [self.hide_in_answer(item, name) for item in value]
         if isinstance(value, str) and name == "change":
             return self.hide_in_change(value)
+        if isinstance(value, str) and name == "errors":
+            return self.hide_with_pieces(value)
         return self.hide(value) if isinstance(value, str) and name in TEXTS else value
 
 

@@ -4,13 +4,15 @@
 from __future__ import annotations
 
 import base64
+import errno
 import json
+import os
 import shlex
 from urllib.parse import quote, quote_plus
 
 import pytest
 from ansible.errors import AnsibleActionFail
-from ansible_collections.aurora.cluster.plugins.action.aurora_jobs import read_options
+from ansible_collections.aurora.cluster.plugins.action.aurora_jobs import read_options, write_plan_file
 from ansible_collections.aurora.cluster.plugins.module_utils._generated_passwords import generate_password
 from ansible_collections.aurora.cluster.plugins.plugin_utils._jobs.secrets import Secrets
 
@@ -36,6 +38,25 @@ def test_an_error_and_a_tasks_output_hide_an_encoded_secret(secret, encode, befo
     start, hidden, rest = shown["errors"][0].partition("(secret)")
     assert (shown["lines"], hidden, len(rest.rstrip("=")) <= 1) == (shown["errors"], "(secret)", True)
     assert len(start) <= len("rejected Basic ") + len(encode(before))
+
+
+@pytest.mark.parametrize("piece", ["t7Kq2xVw", "t7Kq2xVw9z", "ann:t7Kq2xVw9z@db"])
+def test_an_error_and_a_tasks_output_hide_a_piece_of_a_secret(piece):
+    text = f"web.aurora:3: invalid literal for int(): '{piece}' of the shop"
+    shown = Secrets({"db://ann:t7Kq2xVw9z@db/shop"}).hide_in_answer({"errors": [text], "lines": ["", text]})
+    hidden = text.replace(piece, "(secret)")
+    assert shown == {"errors": [hidden], "lines": ["", hidden]}
+
+
+def test_a_full_disk_leaves_no_half_plan(tmp_path, monkeypatch):
+    def dump(_plan, stream, **_how):
+        stream.write("{")
+        raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
+
+    monkeypatch.setattr(json, "dump", dump)
+    with pytest.raises(AnsibleActionFail, match=r"jobs_plan_file: cannot write .*plan\.json: No space left"):
+        write_plan_file(str(tmp_path / "plan.json"), {"plan": []})
+    assert not (tmp_path / "plan.json").exists()
 
 
 def test_base64_is_hidden_across_lines():
