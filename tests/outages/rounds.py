@@ -315,9 +315,5 @@ class Round:
     def finish_full_disk(self) -> None:
         """The manual asks for site after a full disk. A member may serve before that, but lose its writes."""
         self.run_last_site()
-        verdict = self.ask_status()
-        if verdict.log_repairs:  # site sets no state aside, so only lost writes are its job
-            self.run_advice(verdict.log_repairs[0], is_last=True)
-            verdict = self.ask_status()
-        if verdict.warns_of_files:
+        if self.ask_status().warns_of_files:
             self.report("a member still has a damaged file", "site reports success")

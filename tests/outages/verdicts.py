@@ -15,7 +15,6 @@ HEAD = re.compile(
     r"(?P<lines>(?:[- ] .*\n)*)(?:What to do:\n(?P<advice>(?:[- ] .*\n)*))?",
     re.MULTILINE,
 )
-TORN_LOG = re.compile(r" serves, but \S+/log\.[0-9a-f]+ is damaged .*Run: (.*)")
 # A refusal may name a cause in other words than `status`.
 SYNONYMS = {
     "disk is full": "no space left|has only [0-9]+ mib free",
@@ -48,7 +47,6 @@ class Verdict:
     is_settled: bool  # whether site has nothing left to do
     warns_of_files: bool = False  # whether a member serves, but has a damaged file
     symptoms: tuple[str, ...] = ()  # of the work, while the daemons serve
-    log_repairs: tuple[str, ...] = ()  # the commands for servers with a torn record in a transaction log
 
 
 def read_manual_steps(said: str) -> list[ManualStep]:
@@ -71,8 +69,7 @@ def read_verdict(outcome: Outcome) -> Verdict:
     )
     problems, symptoms = ([], tuple(lines)) if healthy else (lines, ())
     is_settled, warns_of_files = "site would make no changes" in outcome.said, " serves, but " in outcome.said
-    steps, log_repairs = read_manual_steps(head[0]), tuple(TORN_LOG.findall(outcome.said))
-    return Verdict(healthy, problems, commands, steps, is_settled, warns_of_files, symptoms, log_repairs)
+    return Verdict(healthy, problems, commands, read_manual_steps(head[0]), is_settled, warns_of_files, symptoms)
 
 
 def find_hidden_outage(verdict: Verdict, balancers: set[str]) -> str:
