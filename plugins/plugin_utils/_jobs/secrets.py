@@ -25,12 +25,12 @@ from ansible_collections.aurora.cluster.plugins.plugin_utils._runtime.ansible_pr
     require_origins,
 )
 
-TEXTS = ("msg", "notes", "why", "said", "lines", "away", "module_stdout", "module_stderr")
+TEXTS = ("notes", "away")
+ERRORS = ("errors", "msg", "why", "said", "module_stdout", "module_stderr")  # these can quote a job file or a task
 SHORT = 6  # a shorter secret is hidden only as a whole word
 PIECE = 8  # so many characters in a row count as a piece of a secret; fewer are often an ordinary word
 WORD = re.compile(r"""(?:\\?["'])?[^\s"'\\]+""")
 FREE_TEXT = re.compile(r'(?m)^(. *"(?:cmdline|shell_command|endpoint|value)": )(".*?)(,?)$')  # in differences
-LINE_END = r"(?:\r?\n|\\n)?"  # encoders break long lines
 LETTERS = re.compile(r"[^\W_]+")
 OURS = "aurora-executor-unpack"  # the command that Unpack writes
 UNKNOWN = "(hidden)"
@@ -103,7 +103,6 @@ def _list_pieces(text: str) -> list[str]:
 
 class Secrets:
     def __init__(self, values: set[str]) -> None:
-        self.pieces = {piece for value in values for piece in _list_pieces(value)}
         encoded = {form for value in values if len(value) >= SHORT for form in _list_encodings(value)}
         values = values | {
             line.strip() for value in values for line in value.splitlines() if len(line.strip()) >= SHORT
@@ -117,9 +116,11 @@ class Secrets:
         forms = {form for value in values for form in (value, json.dumps(value)[1:-1], repr(value)[1:-1])}
         patterns = [
             re.escape(form) if len(form) >= SHORT else rf"(?<![^\W_]){re.escape(form)}(?![^\W_])"
-            for form in sorted(forms, key=len, reverse=True)
+            for form in sorted(forms | encoded, key=len, reverse=True)
         ]
-        patterns += [LINE_END.join(map(re.escape, form)) for form in sorted(encoded, key=len, reverse=True)]
+        # Encoders break long lines, and a job file may encode only a piece. Indentation is no secret.
+        lines = {line for form in forms | encoded for line in re.split(r"\s\s+|\n", form)}
+        self.pieces = {piece for line in lines for piece in _list_pieces(line)}
         self.pattern, self.has_values = re.compile("|".join(patterns) or "(?!)"), bool(values)
 
     def hide(self, text: str) -> str:
@@ -182,7 +183,7 @@ class Secrets:
             return [self.hide_in_answer(item, name) for item in value]
         if isinstance(value, str) and name == "change":
             return self.hide_in_change(value)
-        if isinstance(value, str) and name == "errors":
+        if isinstance(value, str) and name in ERRORS:
             return self.hide_with_pieces(value)
         return self.hide(value) if isinstance(value, str) and name in TEXTS else value
 

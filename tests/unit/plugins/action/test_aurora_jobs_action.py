@@ -62,7 +62,20 @@ def test_a_full_disk_leaves_no_half_plan(tmp_path, monkeypatch):
 def test_base64_is_hidden_across_lines():
     text = base64.encodebytes((secret := "correct horse battery staple " * 3 + "end").encode())
     shown = Secrets({secret}).hide_in_answer({"errors": [repr(text)], "lines": text.decode().splitlines()})
-    assert shown == {"errors": [r"b'(secret)\n'"], "lines": ["(secret)"]}
+    assert shown == {"errors": [r"b'(secret)\n(secret)\n'"], "lines": ["(secret)", "(secret)"]}
+
+
+@pytest.mark.parametrize("name", ["errors", "msg", "why", "said", "module_stderr"])
+def test_an_encoded_piece_of_a_secret_is_hidden(name):
+    login = base64.b64encode(b"ann:t7Kq2xVw9z").decode()
+    shown = Secrets({"db://ann:t7Kq2xVw9z@db/shop"}).hide_in_answer({name: f"rejected Basic {login}"})
+    assert shown == {name: "rejected Basic (secret)o="}
+
+
+def test_the_indentation_of_a_secret_is_not_hidden():
+    lines = ['  File "a.py"', "            foo(bar)", "            ^^^^"]
+    secret = json.dumps({"a": {"b": {"key": "t7Kq2xVw9z"}}}, indent=4)
+    assert Secrets({secret}).hide_in_answer({"lines": lines}) == {"lines": lines}
 
 
 @pytest.mark.parametrize(
