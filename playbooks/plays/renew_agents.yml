@@ -15,8 +15,8 @@
         __mesos_slave_due: "{{ query('aurora.cluster.plan', 'renewed_agents') }}"
 
 - name: Drain and re-register the Mesos agents (canary first, then in batches)
-  hosts: "{{ query('aurora.cluster.plan', 'renewed_agents') }}"
-  serial: "{{ hostvars | default({}) | aurora.cluster.setting(groups, 'mesos_slave_serial') }}"
+  hosts: "{{ query('aurora.cluster.plan', 'renewals') }}"
+  serial: "{{ query('aurora.cluster.plan', 'renewal_batches') }}"
   gather_facts: false
   strategy: ansible.builtin.linear
   any_errors_fatal: true
@@ -43,6 +43,19 @@
         __mesos_slave_former_names: "{{ __mesos_slave_drained.agents }}"
 
     - name: Forget the moved services
+      ansible.builtin.include_role:
+        name: aurora.cluster.mesos_slave
+        tasks_from: _forget_services
+
+# The machine with the note may have been back before the rest of its batch.
+- name: Forget the services that an unfinished run had moved
+  hosts: "{{ query('aurora.cluster.plan', 'noting_agents') }}"
+  gather_facts: false
+  strategy: ansible.builtin.linear
+  any_errors_fatal: true
+  become: true
+  tasks:
+    - name: Forget the recalled services
       ansible.builtin.include_role:
         name: aurora.cluster.mesos_slave
         tasks_from: _forget_services

@@ -26,7 +26,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _raw:
-  description: The hosts, or a pattern that matches nothing and causes no warning. For V(agent_batches), the sizes of the batches.
+  description: The hosts, or a pattern that matches nothing and causes no warning. For V(agent_batches) and V(renewal_batches), the sizes of the batches.
   type: list
 """
 
@@ -54,6 +54,9 @@ SELECTIONS: dict[str, Callable[..., list[Any]]] = {
     "agent_batches": planned_hosts.size_agent_batches,
     "written_agents": planned_hosts.list_written_agents,
     "renewed_agents": planned_hosts.list_renewed_agents,
+    "noting_agents": planned_hosts.list_noting_agents,
+    "renewals": planned_hosts.order_renewals,
+    "renewal_batches": planned_hosts.size_renewals,
     "leaving": planned_hosts.list_leaving,
     "stopping": planned_hosts.list_stopping,
     "lacking_programs": planned_hosts.list_lacking_programs,

@@ -29,6 +29,12 @@ TASK = {
 REFUSAL = "Otherwise, set files_may_stay: true in aurora_cluster_job_roles.shop."
 
 
+def list_service(cluster, status):
+    assigned = {**TASK["assignedTask"], "task": {**TASK["assignedTask"]["task"], "isService": True}}
+    tasks = json.dumps([{**TASK, "status": status, "assignedTask": assigned}])
+    cluster.run_command("two", f"echo {shlex.quote(tasks)} >{NOTES}/tasks")
+
+
 @pytest.fixture
 def play(cluster, monkeypatch):
     if not (cluster.home / "deployed").exists():
@@ -90,19 +96,34 @@ def test_files_that_may_stay_only_warn_and_a_check_names_what_starts_over(play):
     ids=["update_machines", "reconfigure"],
 )
 def test_a_second_run_stops_at_the_service_that_the_first_has_moved(cluster, play, command, first, last_step):
-    def list_service(status):
-        assigned = {**TASK["assignedTask"], "task": {**TASK["assignedTask"]["task"], "isService": True}}
-        tasks = json.dumps([{**TASK, "status": status, "assignedTask": assigned}])
-        cluster.run_command("two", f"echo {shlex.quote(tasks)} >{NOTES}/tasks")
-
     playbook, *options = *command.split(), "-e", "mesos_slave_drain_timeout=25"
-    list_service("RUNNING")
+    list_service(cluster, "RUNNING")
     kill_before(cluster, last_step, playbook, *options, *first.split())
-    list_service("PENDING")
+    list_service(cluster, "PENDING")
     status, said = play(f"aurora.cluster.{playbook}", *options, files_may_stay=True)
     assert (status, "These moved instances do not run: shop/prod/orders/0" in said) == (2, True), said
     cluster.run_command("two", f"echo [] >{NOTES}/tasks")  # somebody has killed the service
     status, said = play(f"aurora.cluster.{playbook}", *options, files_may_stay=True)
     assert status == 0, said
+    for host in cluster.addresses:
+        assert not cluster.run_command(host, "ls /etc/aurora-cluster | grep unfinished || true")
+
+
+def test_a_second_run_finishes_the_batch_before_it_drains_another_agent(cluster, play):
+    def list_changed():
+        search = "grep -rlw 5056 /etc/default || true"
+        return [host for host in cluster.addresses if cluster.run_command(host, search)]
+
+    options = "-e", "mesos_slave_port=5056 mesos_slave_drain_timeout=25"
+    list_service(cluster, "RUNNING")
+    last_step = "1 aurora.cluster.mesos_slave : Stop the drained Mesos agent"
+    kill_before(cluster, last_step, "reconfigure", *options, "-e", "mesos_slave_serial=2")  # one and three
+    list_service(cluster, "PENDING")
+    again = "aurora.cluster.reconfigure", *options, "-e", '{"mesos_slave_serial": [1, 2]}'
+    status, said = play(*again, files_may_stay=True)
+    assert (status, "These moved instances do not run" in said, list_changed()) == (2, True, ["one", "three"]), said
+    cluster.run_command("two", f"echo [] >{NOTES}/tasks")
+    status, said = play(*again, files_may_stay=True)
+    assert (status, list_changed()) == (0, ["one", "two", "three"]), said
     for host in cluster.addresses:
         assert not cluster.run_command(host, "ls /etc/aurora-cluster | grep unfinished || true")

@@ -54,10 +54,13 @@ class Drain:
     def recall_services(self) -> Answer:
         """Add the batches that an unfinished run has noted to this run's record, with those of their agents that will return."""
         answer = self.reach_state("recalled", [])
+        awaited: set[str] = set()
         with open_record() as record:
             for batch in answer.pop("batches", []):
-                record.add_batch([agent for agent in batch["agents"] if agent in self.agents], batch["tasks"])
-        return answer
+                returning = [agent for agent in batch["agents"] if agent in self.agents]
+                record.add_batch(returning, batch["tasks"])
+                awaited.update(returning)
+        return {**answer, "awaited": sorted(awaited)}
 
     def succeeds(self, answer: Answer) -> bool:
         self.answers.append(answer)
@@ -109,8 +112,9 @@ class Drain:
         with open_record() as record:
             record.add_batch(self.agents, self.tasks)
             record.excused += failing
-            # With those of recalled batches, whose own note may be gone by now.
-            services = [task for batch in record.batches for task in batch["tasks"] if is_required(task)]
+            # With those of recalled batches. Each task only once, or the note would double with every failed run.
+            by_id = {task["id"]: task for batch in record.batches for task in batch["tasks"] if is_required(task)}
+        services = list(by_id.values())
         if (
             services
             and self.options["rolling"]

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import setting
+from ansible_collections.aurora.cluster.plugins.plugin_utils._inventory.endpoints import agent_names, setting
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.batches import split_batches
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_files import raw
 from ansible_collections.aurora.cluster.plugins.plugin_utils._plan.hosts_of_plays import (
@@ -66,6 +66,33 @@ def list_written_agents(hostvars: Any, _groups: Groups) -> list[str]:
 
 def list_renewed_agents(hostvars: Any, _groups: Groups) -> list[str]:
     return [row.host for row in find_rows(hostvars, "mesos_slave") if row.turn == TURN_RENEW]
+
+
+def _get_awaited(hostvars: Any, host: str) -> list[str]:
+    """Return the agents of an unfinished batch that this run brings back, if the machine has that batch's note."""
+    return list(raw(hostvars, host).get("__mesos_slave_recalled", {}).get("awaited", []))
+
+
+def list_noting_agents(hostvars: Any, groups: Groups) -> list[str]:
+    return [host for host in list_agents(hostvars, groups) if _get_awaited(hostvars, host)]
+
+
+def _batch_renewals(hostvars: Any, groups: Groups) -> list[list[str]]:
+    """An unfinished batch comes first, so that its services are checked before another agent is drained."""
+    awaited = {agent for host in list_agents(hostvars, groups) for agent in _get_awaited(hostvars, host)}
+    hosts = list_renewed_agents(hostvars, groups)
+    resumed = [host for host in hosts if agent_names([host], hostvars)[0] in awaited] if awaited else []
+    others = [host for host in hosts if host not in resumed]
+    batches = split_batches(others, setting(hostvars, groups, "mesos_slave_serial")) if others else []
+    return [resumed, *batches] if resumed else batches
+
+
+def order_renewals(hostvars: Any, groups: Groups) -> list[str]:
+    return [host for batch in _batch_renewals(hostvars, groups) for host in batch]
+
+
+def size_renewals(hostvars: Any, groups: Groups) -> list[int]:
+    return [*map(len, _batch_renewals(hostvars, groups))] or [1]
 
 
 def list_leaving(hostvars: Any, _groups: Groups) -> list[str]:

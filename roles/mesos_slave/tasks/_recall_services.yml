@@ -13,6 +13,7 @@
     state: recalled
     agents: "{{ __mesos_slave_due | aurora.cluster.agent_names(hostvars) }}"
     masters: []
+  register: __mesos_slave_recalled
   when: __mesos_slave_moved.stat.exists and not ansible_check_mode
 
 - name: Wait for the services whose agents are all back
@@ -23,4 +24,4 @@
 
 - name: Forget the services that run again
   ansible.builtin.include_tasks: "{{ role_path }}/tasks/_forget_services.yml"
-  when: __mesos_slave_moved.stat.exists and inventory_hostname not in __mesos_slave_due
+  when: __mesos_slave_moved.stat.exists and not __mesos_slave_recalled.awaited | default([])

@@ -286,6 +286,15 @@ def test_a_drain_notes_again_what_is_still_awaited(cluster, tmp_path):
     assert [task["name"] for batch in drain_note.read_batches() for task in batch["tasks"]] == ["shop/prod/web/0"]
 
 
+def test_the_note_does_not_double_with_each_run(cluster, tmp_path):
+    cluster.add("web", "a")
+    for _run in range(4):
+        cluster.act("drained", rolling=True)
+        (tmp_path / "drains.json").unlink()
+        assert cluster.act("recalled", "ab")["awaited"] == ["a"]
+    assert [len(batch["tasks"]) for batch in drain_note.read_batches()] == [1, 1, 1, 1]
+
+
 def test_nothing_moves_if_the_note_cannot_be_written(cluster, tmp_path):
     cluster.add("web", "a")
     (tmp_path / "moved.json").mkdir()
