@@ -101,9 +101,12 @@ class RewrittenHosts(Fault):
 
 
 class StalledDisk(Fault):
-    """As a network volume does it. Which daemons still answer depends on their next write, so no alert is due."""
+    """As a network volume does it. Which daemons still answer depends on their next write, so no alert is due.
 
-    causes, alerts, isolates = ("so its state is unknown",), "", True
+    The machine is not isolated. ZooKeeper's leader keeps leading there, because two followers are enough to store a write.
+    """
+
+    causes, alerts = ("so its state is unknown",), ""
 
     def begin(self) -> None:
         machines.freeze_disk(self.cluster, self.machine, LONGEST_RUN)
