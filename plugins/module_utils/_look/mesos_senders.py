@@ -15,7 +15,7 @@ from ansible_collections.aurora.cluster.plugins.module_utils._look.upstream impo
 from ansible_collections.aurora.cluster.plugins.module_utils._ownership import read_text
 
 Findings = tuple[list[str], list[str]]
-Ask = Callable[[int, str, bytes | None], int]  # port, path and body -> the status without a login, or 0
+Ask = Callable[[int, str, "bytes | None"], int]  # port, path and body -> the status without a login, or 0
 MASTER, AGENT = "/etc/default/mesos-master-cluster", "/etc/default/mesos-agent-cluster"
 ADDRESS_CHECK = "LIBPROCESS_REQUIRE_PEER_ADDRESS_IP_MATCH"
 CLIENT_CHECK = "LIBPROCESS_SSL_REQUIRE_CLIENT_CERT"

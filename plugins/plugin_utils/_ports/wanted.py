@@ -29,7 +29,7 @@ def wanted_ports(
     hosts: Mapping[str, Variables],
     groups: Mapping[str, list[str]],
     defaults: Variables,
-    components: Collection[str] = COMPONENTS,
+    components: Collection[str] = tuple(COMPONENTS),
 ) -> list[tuple[str, int, str]]:
     """Return (variable, port, unit) for each port that the components on a host will listen on."""
     wanted = []

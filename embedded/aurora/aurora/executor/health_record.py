@@ -23,14 +23,14 @@ class Recorder:
         self.path = run / "checkpoints" / LAST_CHECK
         self.lifetime = config.interval_secs + 2 * config.timeout_secs + SLACK
         self.state, self.since = "", 0.0
-        self.writer = threading.Thread()
+        self.writer: threading.Thread | None = None
 
     def record(self, failure: Failure | None, snoozes: bool) -> None:
         now, state = time.time(), "snoozed" if snoozes else "failing" if failure else "passing"
         if state != self.state:
             self.state, self.since = state, now
         check = {"state": state, "since": self.since, "checked": now, "result": failure.detail if failure else ""}
-        if not self.writer.is_alive():
+        if not (self.writer and self.writer.is_alive()):
             text = json.dumps({**check, "expires": now + self.lifetime})
             self.writer = threading.Thread(target=self.write, args=[text], daemon=True)
             self.writer.start()
