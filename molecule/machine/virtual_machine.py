@@ -86,7 +86,7 @@ def find_process(name: str) -> int | None:
         pid = int(pid_file.read_text())
         # After a reboot of this computer, another process may have the id.
         return pid if bytes(pid_file) in Path(f"/proc/{pid}/cmdline").read_bytes() else None
-    except FileNotFoundError, ProcessLookupError:
+    except (FileNotFoundError, ProcessLookupError):
         return None
 
 

@@ -34,7 +34,8 @@ UNCHANGING = {
 PINGS = {SITE: 3, "`plan`": 6, "`status`": 8}  # the goals for each agent, in empty tasks
 NO_FIREWALL = json.dumps({"firewall_enabled": False, "firewall_team_cidrs": [], "firewall_admin_cidrs": []})
 FINAL_CHECK = "component_units"  # the module with which every run that changes something ends, on every machine
-SECTION = """The cluster has `tls`, the firewall, monitoring, a TCP route, and 50 job roles with a generated password each. The times are processor time of the controller.
+SECTION = """The cluster has `tls`, the firewall, monitoring, a TCP route, and 50 job roles with a generated password each.
+The times are processor time of the controller.
 
 {table}
 

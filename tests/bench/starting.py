@@ -49,7 +49,8 @@ jobs = [
 HEAD = ("What", "Time", "Goal", "Result")
 METHOD = f"""
 - ZooKeeper, a master, an agent and the scheduler run on loopback. The times are from the scheduler's records, and each is the median of {TIMES} runs.
-- The update has TLS and `watch_secs={WATCH}`. Its **floor** is the sum of those seconds and of the times in which the agent and the executors stop and start the tasks.
+- The update has TLS and `watch_secs={WATCH}`. Its **floor** is the sum of those seconds and of the times
+  in which the agent and the executors stop and start the tasks.
 - The upstream scheduler has the role's flags. Its times are those in which a task is PENDING. It is measured only if `AURORA` names its archive.
 """
 

@@ -5,7 +5,8 @@ A computer without them skips such tests. It does not with `-m system`, so that 
 
 The marker `plays` is set here too: a test of tests/unit takes too long for `make test`, so `make plays` runs it.
 
-The option `--core` leaves out the tests with the marker `beyond_core` or `operation`, and all but the main file of each cloud's module. Unlike `-m`, it adds to a stage's own selection.
+The option `--core` leaves out the tests with the marker `beyond_core` or `operation`, and all but the main file of each cloud's module.
+Unlike `-m`, it adds to a stage's own selection.
 """
 
 from __future__ import annotations

@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The playbooks for daily work on the machines of prepare.yml. Only test_traffic.py runs later, because these tests leave the monitoring and reboot a machine."""
+"""The playbooks for daily work on the machines of prepare.yml.
+
+Only test_traffic.py runs later, because these tests leave the monitoring and reboot a machine.
+"""
 
 from __future__ import annotations
 
