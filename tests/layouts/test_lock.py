@@ -130,7 +130,7 @@ def test_the_printed_command_takes_over_only_that_lock(servers):
 def test_two_waiting_runs_plan_one_after_the_other(servers):
     write_locks(servers, OTHER, ["zk3"])
     with ThreadPoolExecutor() as pool:
-        runs = [pool.submit(servers.play, "zookeeper", Run(WAIT)) for _ in range(2)]
+        runs = [pool.submit(servers.play, "zookeeper", Run(WAIT)) for _run in range(2)]
         while "zk2" not in find_holders(servers):
             assert not any(run.done() for run in runs), [run.result().stdout for run in runs]
             time.sleep(0.5)

@@ -37,7 +37,9 @@ def list_changes(said):
     """Return task and machine of each change in the role mesos_master, in their sequence."""
     play = said.partition("PLAY [Deploy the Mesos masters]")[2].partition("PLAY [")[0]
     tasks = [task.partition("]") for task in play.split("TASK [")]
-    return [(name.split(" : ")[-1], host) for name, _, rest in tasks for host in re.findall(r"changed: \[(\w+)", rest)]
+    return [
+        (name.split(" : ")[-1], host) for name, _end, rest in tasks for host in re.findall(r"changed: \[(\w+)", rest)
+    ]
 
 
 def test_a_resize_gives_all_masters_all_names_and_advertised_addresses(cluster):

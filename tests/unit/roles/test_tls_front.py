@@ -19,6 +19,7 @@ def test_a_front_without_a_free_file_keeps_serving_and_logs_little(tmp_path, cap
     machine, port, said = Machine(tmp_path), free_port(), ""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.load_verify_locations(machine.authority)
+    # pylint: disable-next=used-before-assignment  # the first item binds it
     with serve_echo() as (name, _senders), machine.front(name, port) as front, contextlib.ExitStack() as stack:
 
         def connect():
@@ -28,7 +29,7 @@ def test_a_front_without_a_free_file_keeps_serving_and_logs_little(tmp_path, cap
         session.sendall(b"1")
         assert session.recv(1) == b"1"
         resource.prlimit(front.pid, resource.RLIMIT_NOFILE, (16, 16))
-        for _ in range(30):  # these wait in the kernel's queue
+        for _connection in range(30):  # these wait in the kernel's queue
             connect()
         deadline = time.monotonic() + 60
         while "Cannot accept" not in said and time.monotonic() < deadline:

@@ -16,6 +16,7 @@ BOTH = ["mesos_slave", "aurora_scheduler"]
 DOWN, NEW, CURRENT, OPEN = None, {"lacking": None}, {"lacking": []}, {"lacking": ["security"]}
 
 
+# pylint: disable-next=dangerous-default-value  # the default is only read
 def run_steps(answers, groups=GROUPS, deploys=False, brings=(), **variables):
     """Return the machines that were asked, and the facts."""
     asked, results = [], []

@@ -21,6 +21,7 @@ PORT, DOWN = free_port(), "127.0.0.9:1"
 @pytest.fixture(scope="module")
 def running(tmp_path_factory):
     machine = Machine(tmp_path_factory.mktemp("machine"))
+    # pylint: disable-next=used-before-assignment  # the first item binds it
     with serve_echo() as (server, _senders), machine.front(server, PORT):
         yield machine, server
 
